@@ -82,13 +82,16 @@ func checkHolders(t *testing.T, v *Viewer) {
 		}
 	}
 	seen := map[string]bool{}
-	for _, at := range []time.Duration{2300 * time.Millisecond, 2850 * time.Millisecond, v.end / 8, v.end} {
-		for _, o := range ops {
-			for _, h := range o.Hosts {
-				state := stateAt(h, at)
+	for host := 1; host <= v.run.Nodes; host++ { // in this order, each host is replayed once
+		for _, at := range []time.Duration{2300 * time.Millisecond, 2850 * time.Millisecond, v.end / 8, v.end} {
+			for _, o := range ops {
+				state := ""
+				if i := slices.IndexFunc(o.Hosts, func(h *holder) bool { return h.Host == host }); i >= 0 {
+					state = stateAt(o.Hosts[i], at)
+				}
 				seen[state] = true
-				if has, known := journalHas(t, v, sim.HostID(h.Host), at, o.ID); known && has != (state == stateApplied) {
-					t.Errorf("at %v, operation %.12s is %q at host %d; in its journal: %v", at, o.ID, state, h.Host, has)
+				if has, known := journalHas(t, v, sim.HostID(host), at, o.ID); known && has != (state == stateApplied) {
+					t.Errorf("at %v, operation %.12s is %q at host %d; in its journal: %v", at, o.ID, state, host, has)
 				}
 			}
 		}

@@ -155,6 +155,9 @@ func (v *Viewer) storyLine(r *navigator, l explain.OutlineLine) storyLine {
 			skip--
 			continue
 		}
+		if f.crashed != nil && f.crashed.key.At == l.At && l.At > f.Key.At { // the line is about the crash, not the step before it
+			break
+		}
 		line.Step = refOf(f)
 		if _, isPacket := f.In.(*step.Packet); isPacket {
 			m := r.received(f)

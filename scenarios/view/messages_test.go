@@ -11,6 +11,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -188,5 +189,38 @@ func TestLanes(t *testing.T) {
 	}
 	if a := ask[lanesResponse](t, canary(t), "/api/lanes", "hosts", "1,2,3,4,5,6,7,8,9,10,11,12", "from", "0s", "to", "1h"); !a.TooMany || len(a.Messages) > 0 {
 		t.Errorf("the whole canary has %d messages, want too many", len(a.Messages))
+	}
+}
+
+// TestReceivedFragments decodes a long frame at its last fragment, with other packets before and between the fragments.
+func TestReceivedFragments(t *testing.T) {
+	x, err := newIndex()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer x.close()
+	x.begin(1)
+	fragments := wire.Fragments(wire.Append(nil, wire.Newest, &wire.Answer{Number: 7, IDs: make(wire.IDs, 32*3000)}))
+	graft := wire.Append(nil, wire.Newest, &wire.Graft{})
+	for _, in := range []step.Input{
+		&step.Boot{Life: 1},
+		&step.Packet{Conn: 1, Channel: step.Reliable, Bytes: graft},
+		&step.Packet{Conn: 1, Channel: step.Reliable, Bytes: fragments[0]},
+		&step.Packet{Conn: 2, Channel: step.Reliable, Bytes: graft},
+		&step.Packet{Conn: 1, Channel: step.Unreliable, Bytes: graft},
+		&step.Packet{Conn: 1, Channel: step.Reliable, Bytes: fragments[1]},
+	} {
+		x.Input(1, &sim.Taken{In: in})
+	}
+	if err := x.finish(); err != nil {
+		t.Fatal(err)
+	}
+	v := newViewer(x, nil, 0)
+	v.stage = &scenarios.Stage{}
+	r := v.navigate()
+	for n, want := range map[uint32]string{3: "fragment: answer fragment 1/2", 6: "number: 7; "} {
+		if p := v.receivedPacket(r, r.frame(1, n)); p.Kind != "answer" || !strings.HasPrefix(formatFields(p.Fields), want) {
+			t.Errorf("step %d receives a %s with %.80q, want %q", n, p.Kind, formatFields(p.Fields), want)
+		}
 	}
 }

@@ -40,6 +40,6 @@ func TestPagePanels(t *testing.T) {
 	}
 	s, _ := scenarios.Find("canary")
 	runCanary := func(set scenarios.Settings) (*scenarios.Outcome, error) { return scenarios.Run(s, set) }
-	eclipse, large := open(plan.Run, scenarios.Settings{}), open(runCanary, scenarios.Settings{Seed: 1, Nodes: 40})
-	t.Log(pagetest.Run(t, "testdata/panels.mjs", serve(t, canary(t)), eclipse, large))
+	eclipse, large := open(plan.Run, scenarios.Settings{}), open(runCanary, scenarios.Settings{Seed: 1, Nodes: 64})
+	pagetest.Run(t, "testdata/panels.mjs", serve(t, canary(t)), eclipse, large)
 }

@@ -78,7 +78,7 @@ export class Network {
   }
 
   draw() {
-    if (!this.state || !this.place) return;
+    if (!this.state || !this.place || !this.canvas.offsetParent) return; // layout draws when the panel opens
     const c = this.canvas.getContext('2d'), ratio = devicePixelRatio || 1, s = this.state, css = getComputedStyle(document.documentElement);
     const ink = name => css.getPropertyValue('--' + name).trim();
     c.setTransform(ratio, 0, 0, ratio, 0, 0);

@@ -190,7 +190,7 @@ import { $ as $5 } from "./dom.js";
 
 // scenarios/view/src/diagram.ts
 import { count as count3, el as el5, plural as plural2, seconds as seconds3 } from "./dom.js";
-var left = 62;
+var left = 72;
 var right = 10;
 var top = 22;
 var laneHeights = { least: 13, most: 56 };
@@ -326,9 +326,9 @@ var Diagram = class {
   /** Numbers the lines of the explanation. A number that would cover another one moves to its right. */
   badges() {
     const nextFree = /* @__PURE__ */ new Map();
-    return this.scene.story.flatMap(({ step, text, mark, end }, i) => {
-      if (!this.shows(step.host, step.at)) return [];
-      const x = Math.max(this.x(step.at), nextFree.get(step.host) ?? 0);
+    return this.scene.story.flatMap(({ at, step, text, mark, end }, i) => {
+      if (!this.shows(step.host, at)) return [];
+      const x = Math.max(this.x(at), nextFree.get(step.host) ?? 0);
       const y = this.y(step.host);
       nextFree.set(step.host, x + 2 * badgeRadius);
       return el5(
@@ -348,6 +348,7 @@ var defaultSpan = 4e8;
 var leastSpan = 1e4;
 var maxDefaultLanes = 32;
 var maxLanes = 48;
+var maxHops = 24;
 var leastDrag = 6;
 var noTraffic = { messages: [], signings: [], down: [] };
 var LanesPanel = class {
@@ -400,7 +401,7 @@ var LanesPanel = class {
   fit(times, moment) {
     if (times.length === 0) return;
     const [first, last] = [Math.min(...times), Math.max(...times)];
-    const margin = Math.max((last - first) * 0.08, (defaultSpan - (last - first)) / 2);
+    const margin = Math.max((last - first) * 0.12, (defaultSpan - (last - first)) / 2);
     this.interval = this.within(first - margin, last - first + 2 * margin);
     this.moment = moment;
     this.hosts = [];
@@ -487,7 +488,8 @@ var LanesPanel = class {
   defaultHosts() {
     const all = this.run.hosts.flatMap((host2, i) => host2.absent ? [] : i + 1);
     const ends = (message) => [message.from.host, message.to.host];
-    const { story, pathToHost } = this.highlights;
+    const { story } = this.highlights;
+    const pathToHost = this.highlights.pathToHost.slice(-maxHops);
     const inStory = story.flatMap((line) => line.message ? ends(line.message) : line.step.host).filter(Boolean);
     if (all.length <= maxDefaultLanes) return [.../* @__PURE__ */ new Set([...inStory, ...all])];
     const host = this.moment?.host;
@@ -525,6 +527,7 @@ var LanesPanel = class {
 // scenarios/view/src/operation.ts
 import { $ as $4, count as count5, el as el7, fold as fold2, plural as plural4, seconds as seconds5, table as table2 } from "./dom.js";
 var maxHostsNamed = 24;
+var firstRows = 60;
 var stateNames = {
   signed: "signed",
   applied: "applied",
@@ -567,6 +570,7 @@ var OperationPanel = class {
   id = "";
   operation;
   holders = /* @__PURE__ */ new Map();
+  showsAllHosts = false;
   box = $4("operation");
   loader = new Loader("operation", this.box);
   /** Loads the operation whose id begins with `id`, or closes the panel's operation for "". */
@@ -574,6 +578,7 @@ var OperationPanel = class {
     this.id = id;
     this.operation = void 0;
     this.holders = /* @__PURE__ */ new Map();
+    this.showsAllHosts = false;
     this.loader.cancel();
     const hint = "Click an operation's id anywhere on the page, or enter its first digits.";
     replaceContent(this.box, el7("p", { class: "quiet" }, id ? "Following the operation\u2026" : hint));
@@ -597,8 +602,17 @@ var OperationPanel = class {
       this.path(selected),
       el7("p", {}, button),
       fold2("operation content", true, "Content", fieldList(operation.fields)),
-      this.hostTable(operation, moment.at, selected)
+      this.hostTable(operation, moment.at, selected),
+      operation.hosts.length > firstRows && !this.showsAllHosts && this.allHostsButton(operation, moment)
     );
+  }
+  allHostsButton({ hosts }, moment) {
+    const button = el7("button", { type: "button" }, `Show all ${count5(hosts.length)} hosts`);
+    button.addEventListener("click", () => {
+      this.showsAllHosts = true;
+      this.show(moment);
+    });
+    return button;
   }
   origin({ signed, first_sent: sent }) {
     if (signed) return stepLink(signed, `Signed by ${hostName(this.run, signed.host)} at ${seconds5(signed.at)}`);
@@ -625,7 +639,8 @@ var OperationPanel = class {
     return el7("p", { class: "path" }, `Its path to host ${host}: `, sender(path[0]), hops);
   }
   hostTable({ hosts }, at, selected) {
-    const rows = hosts.map((holder) => {
+    const shown = hosts.filter((holder, i) => this.showsAllHosts || i < firstRows || holder.host === selected);
+    const rows = shown.map((holder) => {
       const { host, received } = holder;
       const change = changeAt(holder, at);
       const state = describeState(holder, at);

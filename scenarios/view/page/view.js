@@ -148,16 +148,17 @@ function follow() {
   show(want);
 }
 
-// openAtCause shows the time of the violation until the explanation is ready, and then its key step, unless the user has moved on.
+// openAtCause shows the violation until the explanation is ready, and then its key step, unless the user has moved on.
 async function openAtCause() {
-  const first = run.first ?? {at: run.end}, waiting = {at: instant(first.at)};
+  const first = run.first ?? {at: run.end}, violation = run.verdicts.find(v => v.outcome === 'fail' && v.at === first.at && v.event);
+  const waiting = violation ? {host: violation.host, event: violation.event} : {at: instant(first.at)}; // a host's last step may be unrelated
   show(waiting);
   const step = await panels.keyStep();
   if (latest !== waiting) return;
   if (step) panels.fitCause(step);
   const {at, host, key} = step ?? first;
   await show(key ? {host, event: key} : {at: instant(at), host: host || undefined});
-  document.querySelector('.story [aria-current]')?.scrollIntoView({block: 'nearest'});
+  document.querySelector('.story .marked[aria-current]')?.scrollIntoView({block: 'nearest'});
 }
 
 // outcome labels a verdict, with the scenario's expectations weighed in.

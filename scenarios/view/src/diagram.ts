@@ -21,7 +21,7 @@ export interface Scene {
   selected: { host: number; at: number };
 }
 
-const left = 62;
+const left = 72;
 const right = 10;
 const top = 22;
 const laneHeights = { least: 13, most: 56 };
@@ -175,9 +175,9 @@ export class Diagram {
   /** Numbers the lines of the explanation. A number that would cover another one moves to its right. */
   private badges(): SVGElement[] {
     const nextFree = new Map<number, number>();
-    return this.scene.story.flatMap(({ step, text, mark, end }, i) => {
-      if (!this.shows(step.host, step.at)) return [];
-      const x = Math.max(this.x(step.at), nextFree.get(step.host) ?? 0);
+    return this.scene.story.flatMap(({ at, step, text, mark, end }, i) => {
+      if (!this.shows(step.host, at)) return [];
+      const x = Math.max(this.x(at), nextFree.get(step.host) ?? 0);
       const y = this.y(step.host);
       nextFree.set(step.host, x + 2 * badgeRadius);
       return el(

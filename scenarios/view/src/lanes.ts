@@ -9,6 +9,7 @@ const defaultSpan = 400e6;
 const leastSpan = 10e3;
 const maxDefaultLanes = 32;
 const maxLanes = 48; // the server's limit
+const maxHops = 24; // of an operation's path that get lanes, so that the selected host has one
 const leastDrag = 6; // pixels; a shorter one is a click
 const noTraffic: Traffic = { messages: [], signings: [], down: [] };
 
@@ -70,7 +71,7 @@ export class LanesPanel {
   fit(times: number[], moment?: Moment): void {
     if (times.length === 0) return;
     const [first, last] = [Math.min(...times), Math.max(...times)];
-    const margin = Math.max((last - first) * 0.08, (defaultSpan - (last - first)) / 2);
+    const margin = Math.max((last - first) * 0.12, (defaultSpan - (last - first)) / 2);
     this.interval = this.within(first - margin, last - first + 2 * margin);
     this.moment = moment;
     this.hosts = [];
@@ -168,7 +169,8 @@ export class LanesPanel {
   private defaultHosts(): number[] {
     const all = this.run.hosts.flatMap((host, i) => (host.absent ? [] : i + 1));
     const ends = (message: Message) => [message.from.host, message.to.host];
-    const { story, pathToHost } = this.highlights;
+    const { story } = this.highlights;
+    const pathToHost = this.highlights.pathToHost.slice(-maxHops);
     const inStory = story.flatMap((line) => (line.message ? ends(line.message) : line.step.host)).filter(Boolean);
     if (all.length <= maxDefaultLanes) return [...new Set([...inStory, ...all])];
     const host = this.moment?.host;

@@ -5,6 +5,7 @@ import { fieldList, hostName, replaceContent, stepAddress, stepLink } from "./li
 import { Loader } from "./loader.ts";
 
 const maxHostsNamed = 24;
+const firstRows = 60; // a table of a thousand hosts makes stepping slow
 
 const stateNames: Record<Change["state"], string> = {
   signed: "signed",
@@ -48,6 +49,7 @@ export class OperationPanel {
   id = "";
   operation?: Operation;
   holders = new Map<number, Holder>();
+  private showsAllHosts = false;
   private readonly box = $("operation");
   private readonly loader = new Loader<Operation>("operation", this.box);
 
@@ -61,6 +63,7 @@ export class OperationPanel {
     this.id = id;
     this.operation = undefined;
     this.holders = new Map();
+    this.showsAllHosts = false;
     this.loader.cancel();
     const hint = "Click an operation's id anywhere on the page, or enter its first digits.";
     replaceContent(this.box, el("p", { class: "quiet" }, id ? "Following the operation…" : hint));
@@ -86,7 +89,17 @@ export class OperationPanel {
       el("p", {}, button),
       fold("operation content", true, "Content", fieldList(operation.fields)),
       this.hostTable(operation, moment.at, selected),
+      operation.hosts.length > firstRows && !this.showsAllHosts && this.allHostsButton(operation, moment),
     );
+  }
+
+  private allHostsButton({ hosts }: Operation, moment: Moment): HTMLElement {
+    const button = el("button", { type: "button" }, `Show all ${count(hosts.length)} hosts`);
+    button.addEventListener("click", () => {
+      this.showsAllHosts = true;
+      this.show(moment);
+    });
+    return button;
   }
 
   private origin({ signed, first_sent: sent }: Operation): Child {
@@ -117,7 +130,8 @@ export class OperationPanel {
   }
 
   private hostTable({ hosts }: Operation, at: number, selected: number): HTMLElement {
-    const rows = hosts.map((holder) => {
+    const shown = hosts.filter((holder, i) => this.showsAllHosts || i < firstRows || holder.host === selected);
+    const rows = shown.map((holder) => {
       const { host, received } = holder;
       const change = changeAt(holder, at);
       const state = describeState(holder, at);

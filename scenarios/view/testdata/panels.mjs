@@ -138,6 +138,7 @@ try {
     for (const check of [checkArrows, checkPacket, checkZoom, checkOperation, checkCompare]) await check(page);
     for (const name of ['Network', 'Applications', 'Verdicts', 'Search']) {
       await click(page, page.locator('#tabs').getByRole('link', {name}));
+      if (name === 'Applications') await click(page, page.locator('.app-tabs').getByRole('link', {name: 'Chat'}));
       await assertAccessible(page, name.toLowerCase());
     }
     await page.emulateMedia({colorScheme: 'dark'});
@@ -151,6 +152,8 @@ try {
     const operation = page.locator('#story .failure a.operation').first();
     await page.locator('#hostbody .effects li', {hasText: `note authored ${await operation.innerText()}`}).waitFor();
     await assertAccessible(page, 'eclipse');
+    await go(page, page.locator('.story li', {hasText: 'goes down'}).first().locator('a.step'));
+    assert.match(await page.locator('#hostbody .chips').innerText(), /went down/);
     await click(page, operation);
     assert.match(await page.locator('.coverage').last().innerText(), /missing: hosts? 2\b/);
     await assertAccessible(page, 'eclipse-operation');
@@ -159,8 +162,12 @@ try {
     await opened(page);
     const lanes = await page.locator('#lanes .lane').evaluateAll(list => list.map(lane => lane.dataset.host));
     const inStory = (await page.locator('.story a.step').allInnerTexts()).map(text => text.match(/\d+$/)[0]);
-    assert.ok(lanes.length < 40);
+    assert.ok(lanes.length <= 32);
     assert.deepEqual(inStory.filter(host => !lanes.includes(host)), []);
+    await click(page, page.locator('.story a.operation').first());
+    assert.ok(await page.locator('#operation tbody tr').count() < 64);
+    await page.getByRole('button', {name: 'Show all 64 hosts'}).click();
+    assert.equal(await page.locator('#operation tbody tr').count(), 64);
   });
 } finally {
   await closeBrowser();

@@ -38,7 +38,7 @@ esac`,
 	"npm": `echo "npm $*" >>"$HOME/npm.log"
 [ "$1" != pack ] || exec cp "$HOME/package.tgz" "${3%@*}-1.tgz"
 mkdir -p node_modules/.bin && cp "$STUBS/esbuild" "$STUBS/tsc" "$STUBS/eslint" node_modules/.bin/`,
-	"esbuild": `for flag; do [[ $flag != --outdir=* ]] || touch "${flag#*=}/bundle.cjs"; done`,
+	"esbuild": `for flag; do [[ $flag != --outdir=* ]] || touch "${flag#*=}/bundle.cjs"; [[ $flag != */panels.ts ]] || cat scenarios/view/page/panels.js; done`,
 	"tsc":     ``,
 	"eslint":  `printf 'eslint <%s>\n' "$@"`,
 }
@@ -48,6 +48,7 @@ var pinnedFiles = []string{
 	"Makefile", "checkers/mutants/every-commit.txt", "internal/priority/scenarios.txt", "node/browser/package-lock.json",
 	"internal/jobs/parsers/testdata/readers/package-lock.json", "node/testdata/tiptap/package-lock.json",
 	"scenarios/bench/peers/package-lock.json", "scenarios/bench/peers/crdt.mjs", "scenarios/examples/external/compare.yaml",
+	"scenarios/view/page/panels.js",
 }
 
 // libraryContent is what the stub package holds as ONNX Runtime for macOS.

@@ -39,6 +39,10 @@ type Config struct {
 	Congestion Congestion
 	Native     *HostSet      // the hosts that are no tabs, or nil; see DCSCTP
 	TabTimeout time.Duration // with DCSCTP, the limit of a tab's retransmission backoff; 0 means that of other hosts
+
+	// BurstyDownlinks, with Congestion, lets a downlink save up idle time for 1 MiB, and then exceed its rate if several hosts
+	// send to it. It is the model of stored plans that name none.
+	BurstyDownlinks bool
 }
 
 // Congestion is a kind of congestion control.
@@ -87,7 +91,7 @@ type Network struct {
 	upLimited   bool // some uplink has a bandwidth limit, or a rule has ever set one
 	downLimited bool // some downlink has a bandwidth limit
 	uplinks     []link
-	downlinks   []link
+	downlinks   []downlink
 	queue       int64
 	header      int64
 	congestion  Congestion
@@ -95,6 +99,8 @@ type Network struct {
 	native      HostSet
 	pairLimits  []pairLimit
 	pairs       []map[HostID]*link // by sender and receiver; nil without pairLimits
+
+	burstyDownlinks bool
 
 	rules    int // number of slots in use
 	words    int // words per host in the from and to masks
@@ -107,7 +113,6 @@ type link struct {
 	free time.Duration // when all accepted packets have been transmitted
 	ps   uint64        // picoseconds per byte; 0 means unlimited
 	rate uint64        // the ps at which free was computed, which a rule may have overridden
-	idle time.Duration // of a downlink: unused time, in which the earlier segments of a message may have passed
 }
 
 type namedShare struct {
@@ -170,10 +175,11 @@ func New(c Config) (*Network, error) {
 		jitter: uint64(math.Round(c.Jitter * (1 << 32))), jitterTime: int64(c.JitterTime),
 		loss: toProbability(c.Loss), dup: toProbability(c.Dup), corrupt: toProbability(c.Corrupt), reorder: toProbability(c.Reorder),
 		hold: int64(c.Hold), queue: int64(c.Queue), header: int64(c.Header),
-		uplinks: make([]link, c.Hosts+1), downlinks: make([]link, c.Hosts+1),
+		uplinks: make([]link, c.Hosts+1), downlinks: make([]downlink, c.Hosts+1),
 	}
 	n.congestion = c.Congestion
 	n.tabTimeout = c.TabTimeout
+	n.burstyDownlinks = c.BurstyDownlinks
 	if c.Native != nil {
 		n.native = *c.Native
 	}

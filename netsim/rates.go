@@ -8,7 +8,6 @@ const (
 
 	segmentHeader = 28 + 37 // bytes of SCTP's headers, and of a DTLS record with AES-GCM
 	maxRate       = 1e13    // bit/s
-	maxIdleBytes  = 1 << 20 // limits link.idle; no message is longer
 )
 
 // pairLimit limits the rate from each host of one set to each host of another.
@@ -132,35 +131,6 @@ func (n *Network) CongestionOf(h HostID) Congestion {
 		return SCTPWithoutRestart
 	}
 	return n.congestion
-}
-
-// DownlinkTime returns how long one packet occupies a host's downlink.
-func (n *Network) DownlinkTime(h HostID, size int) time.Duration {
-	return time.Duration(uint64(int64(size)+n.header) * n.downlinks[h].ps / 1000)
-}
-
-// ArriveSegments is Arrive for a message that travelled as segments. now is when its last segment has passed a downlink
-// that carries nothing else, so the result is later only if other traffic competes. The other segments came earlier, and
-// are fitted into the time for which the downlink was idle. The acknowledgements occupy the receiver's uplink.
-func (n *Network) ArriveSegments(now time.Duration, h HostID, size int) time.Duration {
-	segments := max(1, (size+SegmentBytes-1)/SegmentBytes)
-	if u := &n.uplinks[h]; u.ps != 0 {
-		if u.free <= now {
-			u.rate = u.ps
-		}
-		n.serialise(u, now, int64(segments+1)/2*n.header, u.rate)
-	}
-	d := &n.downlinks[h]
-	if now > d.free {
-		d.idle = min(d.idle+now-d.free, time.Duration(maxIdleBytes*d.ps/1000))
-		d.free = now
-	}
-	earlier := time.Duration(segments-1) * n.DownlinkTime(h, SegmentBytes)
-	fitted := min(earlier, d.idle)
-	d.idle -= fitted
-	done := d.free + earlier - fitted
-	d.free = done + n.DownlinkTime(h, size-(segments-1)*SegmentBytes)
-	return done
 }
 
 // TabTimeout returns Config.TabTimeout.

@@ -162,6 +162,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	}
 	if plan == nil {
 		b.recordDefaultRates()
+		b.recordDownlinks()
 	}
 	net, err := b.network(nodes)
 	if err != nil {

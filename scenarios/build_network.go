@@ -172,5 +172,6 @@ func newNetwork(s *Scenario, hosts int, native netsim.HostSet, seed, luck uint64
 	c.Congestion = spec.CongestionOf(n)
 	c.Native = &native
 	c.TabTimeout = n.TabTimeout
+	c.BurstyDownlinks = n.Downlinks != spec.StrictDownlinks
 	return netsim.New(c)
 }

@@ -28,6 +28,13 @@ func (b *builder) recordDefaultRates() {
 	}
 }
 
+// recordDownlinks writes the model of downlinks into a scenario in which it matters.
+func (b *builder) recordDownlinks() {
+	if n := &b.scenario.Network; n.Congestion && spec.HasRates(&b.scenario) {
+		n.Downlinks = cmp.Or(n.Downlinks, spec.StrictDownlinks)
+	}
+}
+
 // setRates gives the placed hosts and the links their rates. A host's are the first that are set among those of its group,
 // its site in Scenario.Rates, the network, and its site in the latency file.
 func (b *builder) setRates(net *netsim.Network) error {

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"time"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -141,5 +142,37 @@ func TestPlansKeepTheirRates(t *testing.T) {
 			t.Errorf("want %s with dcSCTP, got %s from\n%s", want, got, text)
 		}
 		p.Scenario.Network.Up, p.Scenario.Network.Down = 0, 0
+	}
+}
+
+// A new plan has downlinks that keep to their rates. A stored plan that names no model keeps the one with which it was made.
+func TestPlansKeepTheirDownlinks(t *testing.T) {
+	s, err := Parse("s.yaml", []byte(twoHosts("down: 200 kbit/s", "", "network: {latency: 10ms, congestion: true}")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := NewPlan(s, Settings{Seed: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := p.Bytes()
+	if err != nil {
+		t.Fatal(err)
+	}
+	stored := strings.Replace(string(text), "    downlinks: strict\n", "", 1)
+	for plan, wantsQueue := range map[string]bool{string(text): true, stored: false} {
+		p, err := ReadPlan("plan.yaml", []byte(plan))
+		if err != nil {
+			t.Fatal(err)
+		}
+		b, err := prepare(p.Scenario, p.Settings, &p.Plan, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		b.config.Net.ArriveSegments(time.Minute, 1, 25_000)
+		second := b.config.Net.ArriveSegments(time.Minute, 1, 25_000) - time.Minute
+		if queues := second > time.Second; queues != wantsQueue {
+			t.Errorf("the second of two messages of 25 kB is %v late in\n%s", second, plan)
+		}
 	}
 }

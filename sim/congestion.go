@@ -15,6 +15,8 @@ type stream struct {
 	sent   int    // messages of the list whose segments have all been sent once; sent <= len(list)
 	offset int    // bytes of the next message that have been sent
 	wakeAt int64  // of the pending retry timer; 0 if there is none
+
+	began []time.Duration // for each message of the list that has been begun, when its first segment reached the downlink or was lost
 }
 
 func (w *World) ensureStream(id HostID, c *conn) *stream {
@@ -102,6 +104,9 @@ func (w *World) fillWindow(id HostID, h *host, c *conn) {
 			return
 		}
 		at, kept := w.departSegment(id, h, c, p, bytes)
+		if s.offset == 0 {
+			s.began = append(s.began, w.buf[0].At)
+		}
 		if kept {
 			s.arrived(now, at, bytes, false)
 		} else {
@@ -188,10 +193,20 @@ func (w *World) scheduleComplete(id HostID, h *host, c *conn) {
 		body := &w.payloads.list[p.ref]
 		w.ledger.Classes[body.class].Sent.add(len(body.bytes))
 		c.lastAt = s.lastArrival
+		if w.isSpreadOut(c, p, s.began[0]) {
+			p.ref = w.payloads.withBeginning(p.ref, s.began[0])
+		}
+		s.began = popFront(s.began)
 		e := entry{at: s.lastArrival, src: uint32(id), n: h.n, to: uint32(c.peer), arg: uint32(c.peerConn), ref: p.ref, life: c.peerLife, kind: p.kind, tag: p.tag}
 		h.n++
 		w.enqueue(&e)
 	}
+}
+
+// isSpreadOut reports whether a complete message has taken longer to arrive than the receiver's downlink needs for it.
+func (w *World) isSpreadOut(c *conn, p segment, began time.Duration) bool {
+	needed := w.net.SegmentsTime(c.peer, len(w.payloads.list[p.ref].bytes))
+	return p.kind == evSegment && needed > 0 && began+needed < time.Duration(c.lastAt)
 }
 
 // departDatagram is depart for a message outside the reliable channel, under netsim.Config.Congestion. It does not wait for

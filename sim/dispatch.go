@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -142,7 +143,7 @@ func (w *World) arrive(e *entry) {
 	id := HostID(e.to)
 	h := &w.hosts[id]
 	if w.downlinks && e.kind&pastDownlink == 0 {
-		at := w.passDownlink(id, len(w.payloads.of(e).bytes))
+		at := w.passDownlink(id, w.payloads.of(e))
 		if at > w.now {
 			e.at, e.kind = int64(at), e.kind|pastDownlink
 			w.queue.push(e)
@@ -210,11 +211,11 @@ func (w *World) arrive(e *entry) {
 }
 
 // passDownlink queues a message on a host's downlink, and returns when it has passed.
-func (w *World) passDownlink(id HostID, size int) time.Duration {
+func (w *World) passDownlink(id HostID, p *payload) time.Duration {
 	if w.congestion != netsim.NoCongestion {
-		return w.net.ArriveSegments(w.now, id, size)
+		return w.net.ArriveSince(cmp.Or(p.began, w.now), w.now, id, len(p.bytes))
 	}
-	return w.net.Arrive(w.now, id, netsim.Arrival{At: w.now, Size: int32(size)})
+	return w.net.Arrive(w.now, id, netsim.Arrival{At: w.now, Size: int32(len(p.bytes))})
 }
 
 // endpointTo returns the local endpoint that is connected to the given remote one, or nil.

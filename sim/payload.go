@@ -1,11 +1,15 @@
 package sim
 
+import "time"
+
 // payload is an immutable byte string in transit, shared by all packets that carry it.
 type payload struct {
 	bytes []byte
 	hash  digest
 	refs  int32
 	class uint8
+
+	began time.Duration // if not 0, it belongs to one message, whose first segment reached the downlink at this time
 }
 
 // aliases reports whether b is non-empty and is the same memory as the payload.
@@ -44,13 +48,13 @@ func (p *payloads) drop(e *entry) {
 // intern returns a handle for b that holds one reference. If a process sends the same slice to many peers, or forwards
 // the slice that it just received, the handle is reused and the bytes are hashed only once.
 func (p *payloads) intern(b []byte, classify func([]byte) uint8, classes int) uint32 {
-	if l := &p.list[p.last]; l.aliases(b) {
+	if l := &p.list[p.last]; l.aliases(b) && l.began == 0 {
 		l.refs++
 		return p.last
 	}
 	ref := p.alloc()
 	l := &p.list[ref]
-	l.bytes, l.hash, l.refs, l.class = b, hashBytes(b), 1, 0
+	*l = payload{bytes: b, hash: hashBytes(b), refs: 1}
 	if classify != nil {
 		if l.class = classify(b); int(l.class) >= classes {
 			l.class = 0
@@ -85,6 +89,16 @@ func (p *payloads) corrupt(ref uint32, bit int32) uint32 {
 	b := append([]byte(nil), from.bytes...)
 	b[bit/8] ^= 1 << (bit % 8)
 	to := p.alloc()
-	p.list[to] = payload{b, hashBytes(b), 1, from.class}
+	p.list[to] = payload{bytes: b, hash: hashBytes(b), refs: 1, class: from.class}
 	return to
+}
+
+// withBeginning exchanges a reference for one to a payload with the same bytes and the given field began.
+func (p *payloads) withBeginning(ref uint32, began time.Duration) uint32 {
+	own := p.list[ref]
+	own.refs, own.began = 1, began
+	p.release(ref)
+	ref = p.alloc()
+	p.list[ref] = own
+	return ref
 }

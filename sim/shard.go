@@ -111,8 +111,8 @@ func (sh *shard) send(e *entry) {
 		return
 	}
 	body, n := &w.payloads.list[e.ref], len(m.bodies)-1
-	if n < 0 || !m.bodies[n].aliases(body.bytes) {
-		m.bodies = append(m.bodies, payload{bytes: body.bytes, hash: body.hash, class: body.class})
+	if n < 0 || !m.bodies[n].aliases(body.bytes) || m.bodies[n].began != body.began {
+		m.bodies = append(m.bodies, payload{bytes: body.bytes, hash: body.hash, class: body.class, began: body.began})
 		n++
 	}
 	m.bodies[n].refs++

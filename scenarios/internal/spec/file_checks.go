@@ -79,6 +79,7 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 	ignored("network.keep_window", s.Network.Transport != WebRTC, "with transport: webrtc, every idle connection keeps its window")
 	ignored("network.file_rates", s.Network.FileRates || !s.Network.Bandwidth, "bandwidth: true implies it")
 	ignored("network.tab_timeout", followsBrowsers(&s.Network), "it applies only with congestion: true and transport: webrtc")
+	ignored("network.downlinks", s.Network.Congestion, "it applies only with congestion: true")
 	ignored("network.transport", s.Network.Congestion, "it applies only with congestion: true")
 	for i, g := range s.Groups {
 		at := itemPath("groups", i)

@@ -172,6 +172,7 @@ func normalize(s *Scenario) {
 	choose := func(value *string, choices []string) { *value = cmp.Or(yamlfile.Match(*value, choices), *value) }
 	choose(&s.Network.Kind, NetworkKinds())
 	choose(&s.Network.Transport, Transports())
+	choose(&s.Network.Downlinks, DownlinkModels())
 	choose(&s.Topology, Topologies())
 	choose(&s.Network.Times, LatencyTimes())
 	s.Network.Unit = cmp.Or(latencyfile.UnitName(s.Network.Unit), s.Network.Unit)

@@ -179,6 +179,8 @@ type Network struct {
 
 	TabTimeout time.Duration `yaml:"tab_timeout,omitempty"` // with the transport webrtc, a tab's longest retransmission timeout, from 1s to 4s; 0 means 4s
 
+	Downlinks string `yaml:"downlinks,omitempty"` // with Congestion: strict, or bursty for downlinks that exceed their rates after idle time, as in plans that name neither; empty means strict
+
 	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // fractions of hosts behind each type of NAT; needs signaling
 	Connections int              `yaml:"connections,omitempty"` // needs signaling: connection limit of a browser; 0 means 500
 

@@ -24,6 +24,15 @@ const (
 	maxTabTimeout  = 4 * time.Second // that of other hosts, and of the stored plans and released generators that name none
 )
 
+// The values of Network.Downlinks. A new plan records its value, so a plan without one has BurstyDownlinks.
+const (
+	StrictDownlinks = "strict"
+	BurstyDownlinks = "bursty"
+)
+
+// DownlinkModels returns the values of Network.Downlinks.
+func DownlinkModels() []string { return []string{StrictDownlinks, BurstyDownlinks} }
+
 // Transports returns the values of Network.Transport.
 func Transports() []string { return []string{WebRTC, RFC4960} }
 
@@ -70,12 +79,18 @@ func withExplicitTransport(n Network) Network {
 	if !followsBrowsers(&n) || n.TabTimeout == BrowserTimeout {
 		n.TabTimeout = 0
 	}
+	if n.Downlinks == StrictDownlinks {
+		n.Downlinks = ""
+	}
 	return n
 }
 
 func checkTransport(n *Network) error {
 	if limit := cmp.Or(n.TabTimeout, maxTabTimeout); limit < minTabTimeout || limit > maxTabTimeout {
 		return fmt.Errorf("network.tab_timeout: %v must be from %v to %v", limit, minTabTimeout, maxTabTimeout)
+	}
+	if n.Downlinks != "" && !slices.Contains(DownlinkModels(), n.Downlinks) {
+		return NotOneOf("network.downlinks", n.Downlinks, DownlinkModels())
 	}
 	if n.Transport == "" || slices.Contains(Transports(), n.Transport) {
 		return nil

@@ -214,6 +214,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	case *step.Drained:
 		n.overlay.Drained(in)
 		n.resumePulls(in.Conn)
+		n.content.Drained()
 	case *step.Timer:
 		n.onTimer(in)
 	case *step.Request:

@@ -13,6 +13,7 @@ type Timing struct {
 	GossipPeriod, Flush, Repair, CatchUp                                  time.Duration
 	AnnounceBatch, AnnounceTimeout, TreeRebuild                           time.Duration
 	Retry, QuorumRound, QuorumPace, Hedge, BeaconSilence                  time.Duration
+	LongestSilence, LongestWait                                           time.Duration
 	TaskTimeout                                                           time.Duration
 	BootVerify, BootReplay                                                time.Duration
 	TaskTries                                                             int
@@ -30,5 +31,6 @@ func (Version) Timing() Timing {
 		Retry: timing.Retry, QuorumRound: timing.QuorumRound, QuorumPace: timing.QuorumPace, Hedge: timing.Hedge,
 		BeaconSilence: timing.BeaconSilence, TaskTimeout: timing.TaskTimeout, TaskTries: timing.TaskTries,
 		BootVerify: timing.BootVerify, BootReplay: timing.BootReplay,
+		LongestSilence: timing.LongestSilence, LongestWait: timing.LongestWait,
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // SideLinks is the number of a node's links that no active view may claim. They are for beacons, anchors, pending
@@ -89,14 +88,20 @@ func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	return false
 }
 
-// linkTo returns the link on which a peer was last heard, or dials the peer. It returns nil if there is no free slot,
-// or if the peer was recently found incompatible.
-func (o *Overlay) linkTo(p step.Addr, out *step.Effects) (link *Link) {
+// LinkTo returns the link on which a peer was last heard, which may not be open yet, or nil if there is none.
+func (o *Overlay) LinkTo(p step.Addr) (link *Link) {
 	for _, l := range o.links {
 		if l.Peer == p && (link == nil || l.lastHeard > link.lastHeard) {
 			link = l
 		}
 	}
+	return link
+}
+
+// linkTo is LinkTo, but dials the peer if necessary. It returns nil if there is no free slot, or if the peer was recently
+// found incompatible.
+func (o *Overlay) linkTo(p step.Addr, out *step.Effects) *Link {
+	link := o.LinkTo(p)
 	if link == nil {
 		if o.avoids(p) {
 			return nil
@@ -182,7 +187,7 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 		case len(l.active) > 0:
 			if l.probedAt == 0 && o.now >= l.lastHeard+o.cfg.Membership.Cycle/2 {
 				l.probedAt = o.now
-				o.Send(l, step.Reliable, &wire.Neighbour{Space: l.active[0]}, out)
+				o.sendProbe(l, out)
 			}
 		case (l.dialed && l.idle(o.now) >= idleTimeoutOutbound || l.idle(o.now) >= idleTimeoutInbound) && !o.needed(l):
 			o.closeLink(l, false, out)

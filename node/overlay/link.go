@@ -29,6 +29,7 @@ type Link struct {
 	since          time.Duration // when it came up
 	duplicate      bool          // another open link leads to the same peer
 	credit         int           // bytes that may still be sent before the next Drained
+	paths          paths
 
 	// Used from protocol 4 on:
 	reassembler     wire.Reassembler

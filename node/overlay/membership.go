@@ -93,10 +93,12 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 			v.onNeighbour(l, f, out)
 		}
 	case *wire.Welcome:
+		o.onProbeAnswer(l, f.Space)
 		if v := o.sharedView(l, f.Space); v != nil {
 			v.onWelcome(l, out)
 		}
 	case *wire.Disconnect:
+		o.onProbeAnswer(l, f.Space)
 		if v := o.sharedView(l, f.Space); v != nil {
 			v.onDisconnect(l, f, out)
 		}

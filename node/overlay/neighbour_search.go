@@ -160,7 +160,7 @@ func (v *view) sendRequest(w *neighbourRequest, out *step.Effects) {
 		v.takeRequest(l)
 	default:
 		urgent := w.urgent && (w.evicts || v.size() < v.maxActive-1) || v.size() < v.minActive && v.joined
-		v.Send(l, step.Reliable, &wire.Neighbour{Space: v.space, Urgent: urgent, Join: w.join, Lot: w.tieBreak}, out)
+		v.sendNeighbour(l, &wire.Neighbour{Space: v.space, Urgent: urgent, Join: w.join, Lot: w.tieBreak}, out)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -66,6 +67,7 @@ type Overlay struct {
 	next        int         // the contact to try next
 	backoff     time.Duration
 	recentDials []recentDial
+	access      access
 
 	incompatible []incompatiblePeer
 
@@ -86,6 +88,7 @@ func New(cfg Config) *Overlay {
 		cfg.Dialer = direct{}
 	}
 	o := &Overlay{cfg: cfg, backoff: backoffMin}
+	flow.Pair(&o.access.up, &o.access.down)
 	if o.hasMembership() {
 		o.ticks = cfg.Random.IntN(Ticks)
 		for _, s := range cfg.Spaces {
@@ -110,6 +113,7 @@ func (o *Overlay) Link(c step.Conn) *Link {
 
 // addLink inserts a link at its place among the links.
 func (o *Overlay) addLink(l *Link) {
+	l.paths.access = &o.access
 	i, _ := slices.BinarySearch(o.conns, l.Conn)
 	o.links, o.conns = slices.Insert(o.links, i, l), slices.Insert(o.conns, i, l.Conn)
 }
@@ -330,6 +334,8 @@ func (o *Overlay) drop(c step.Conn) *Link {
 	l := o.links[i]
 	o.links, o.conns = slices.Delete(o.links, i, i+1), slices.Delete(o.conns, i, i+1)
 	l.reassembler.Reset() // other layers may still point to the link
+	l.paths.up.Close()
+	l.paths.down.Close()
 	if l.budget != nil {
 		o.retain(l.budget)
 	}

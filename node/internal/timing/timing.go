@@ -49,6 +49,12 @@ const (
 	BeaconSilence = 10 * time.Second       // a spare replaces a beacon that has been silent this long, by default
 )
 
+// The ceilings of the timeouts that follow a link's delay and rate; see package flow.
+const (
+	LongestSilence = 10 * time.Second // of a peer, before another is asked
+	LongestWait    = 30 * time.Second // for one request, while those before it are being answered
+)
+
 // Checkpoints.
 const (
 	CheckpointPeriod = 5 * time.Second        // new work waits this long for a checkpoint, unless it is urgent

@@ -1,0 +1,171 @@
+package flow
+
+import (
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+const (
+	base  = 2 * time.Second
+	chunk = 16 << 10
+)
+
+// line is a link with a rate and a round trip, which answers the requests of all paths in order.
+type line struct {
+	Access
+	rate      int64
+	roundTrip time.Duration
+	now, free time.Duration
+	due       []dueAnswer
+}
+
+type dueAnswer struct {
+	path *Path
+	at   time.Duration
+}
+
+func (l *line) send(p *Path, bytes int) Request {
+	l.free = max(l.free, l.now) + transferTime(bytes, l.rate)
+	l.due = append(l.due, dueAnswer{p, l.free + l.roundTrip})
+	return p.Send(Key{}, bytes, l.now)
+}
+
+func (l *line) answerNext() {
+	l.now = l.due[0].at
+	l.due[0].path.Answer(Key{}, l.now)
+	l.due = l.due[1:]
+}
+
+// transfer keeps the paths' windows full for a time. It returns the share of the rate that was used, and the longest queue in the
+// second half.
+func (l *line) transfer(paths []*Path, frame int, length time.Duration) (used float64, queue time.Duration) {
+	answers := 0
+	for l.now < length {
+		for _, p := range paths {
+			for p.HasSharedRoom(l.now) {
+				l.send(p, frame)
+			}
+		}
+		if l.now > length/2 {
+			queue = max(queue, l.free-l.now)
+		}
+		l.answerNext()
+		answers++
+	}
+	return float64(transferTime(answers*frame, l.rate)) / float64(l.now), queue
+}
+
+func (l *line) paths(n int) (all []*Path) {
+	for peer := range n {
+		all = append(all, NewPath(&l.Access, step.Addr(peer+1)))
+	}
+	return all
+}
+
+func TestWindowsFillALinkWithAShortQueue(t *testing.T) {
+	for _, rate := range []int64{8_000, 32_000, 125_000, 1_000_000} {
+		for _, roundTrip := range []time.Duration{20 * time.Millisecond, 300 * time.Millisecond, 2 * time.Second} {
+			for _, peers := range []int{1, 4} {
+				l := &line{rate: rate, roundTrip: roundTrip}
+				used, queue := l.transfer(l.paths(peers), 4<<10, 2*time.Minute)
+				if used < 0.6 || used < 0.9 && roundTrip < time.Second || queue > 4*time.Second {
+					t.Errorf("%d B/s, %v, %d peers: used %.2f of the rate, with a queue of %v", rate, roundTrip, peers, used, queue)
+				}
+			}
+		}
+	}
+}
+
+func TestDeadPeerIsOverdueAfterTheBaseTimeout(t *testing.T) {
+	for _, warmUp := range []time.Duration{0, 10 * time.Second} {
+		l := &line{rate: 5_000_000, roundTrip: 50 * time.Millisecond}
+		paths := l.paths(2)
+		l.transfer(paths[:1], chunk, warmUp)
+		for len(l.due) > 0 {
+			l.answerNext()
+		}
+		r := paths[1].Send(Key{}, chunk, l.now)
+		if r.IsOverdue(base, l.now+base-1) || !r.IsOverdue(base, l.now+base) {
+			t.Errorf("after %v of measuring: want it overdue after exactly %v", warmUp, base)
+		}
+	}
+}
+
+func TestQueuedRequestIsNotOverdueOnAMeasuredLink(t *testing.T) {
+	l := &line{rate: 8_000, roundTrip: 50 * time.Millisecond}
+	paths := l.paths(4)
+	l.send(paths[0], chunk)
+	l.answerNext()
+	var last Request
+	for _, p := range paths {
+		last = l.send(p, chunk)
+	}
+	for len(l.due) > 0 {
+		if at := l.due[0].at; last.IsOverdue(base, at) {
+			t.Fatalf("overdue at %v, with %d answers to come", at, len(l.due))
+		}
+		l.answerNext()
+	}
+}
+
+func TestTimeoutsHaveCeilings(t *testing.T) {
+	l := &line{rate: 100, roundTrip: time.Minute}
+	p := l.paths(1)[0]
+	l.send(p, chunk)
+	l.answerNext()
+	small, large := p.Send(Key{}, 10, l.now), p.Send(Key{}, 1<<20, l.now)
+	if !small.IsOverdue(base, l.now+timing.LongestSilence) || !large.IsOverdue(base, l.now+timing.LongestWait) {
+		t.Error("a request is awaited beyond the declared ceiling")
+	}
+}
+
+func TestTrickleEarnsNoTime(t *testing.T) {
+	var a Access
+	p := NewPath(&a, 1)
+	var last Request
+	for range 20 {
+		last = p.Send(Key{}, 100, 0)
+	}
+	s := a.Expect(base, 0)
+	now := time.Duration(0)
+	for range 2 {
+		now += base - time.Millisecond
+		p.Answer(Key{}, now)
+		s.Advance(100, now)
+	}
+	if !last.IsOverdue(base, now) || s.Deadline() > now+base/10 {
+		t.Errorf("after %v with two answers: overdue %v, and the stream's deadline is %v", now, last.IsOverdue(base, now), s.Deadline())
+	}
+}
+
+func TestRequestIsCarriedUntilALaterOneIsAnswered(t *testing.T) {
+	p := NewPath(&Access{}, 1)
+	first, second, third := p.Send(Key{ID: 1}, 0, 0), p.Send(Key{ID: 2}, 0, time.Second), p.Send(Key{ID: 3}, 0, time.Second)
+	if !first.IsCarried() || !p.Answer(Key{ID: 2}, time.Hour) || p.Answer(Key{ID: 1}, time.Hour) {
+		t.Fatal("want the late answer taken, and not the one that it has overtaken")
+	}
+	if first.IsCarried() || second.IsCarried() || !third.IsCarried() || first.ReachedAt() != time.Second {
+		t.Errorf("carried: %v %v %v; reached at %v", first.IsCarried(), second.IsCarried(), third.IsCarried(), first.ReachedAt())
+	}
+	if p.Close(); third.IsCarried() || !third.IsOverdue(base, 0) {
+		t.Error("a closed connection carries a request")
+	}
+}
+
+func TestOnePeerCannotMakeALinkSlow(t *testing.T) {
+	for peers, want := range map[int]bool{1: false, 2: true} {
+		l := &line{rate: 16_000, roundTrip: 50 * time.Millisecond}
+		l.transfer(l.paths(peers), 4<<10, 20*time.Second)
+		if l.IsSlow(l.now) != want {
+			t.Errorf("%d peers: slow %v", peers, !want)
+		}
+		quick := NewPath(&l.Access, 9)
+		quick.Send(Key{}, 0, l.now)
+		if quick.Answer(Key{}, l.now+l.roundTrip); l.IsSlow(l.now) {
+			t.Errorf("%d peers: still slow after a prompt answer", peers)
+		}
+	}
+}

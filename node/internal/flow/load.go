@@ -1,0 +1,90 @@
+package flow
+
+import "time"
+
+// Most of what a node passes on is never answered, so it would fill a slow uplink unnoticed. A probe behind it measures it like a
+// request. Once a link has been slow, its queue is also predicted, since the answers that show it come too late.
+
+const (
+	limitMemory = 5 * time.Minute // for how long the rate of a slow link is remembered
+	pushMemory  = time.Second     // for how long pushed bytes are taken to be under way
+)
+
+// pushed counts the recent bytes that no request covers.
+type pushed struct {
+	bytes int
+	since time.Duration
+}
+
+func (p *pushed) add(bytes int, now time.Duration) {
+	if p.bytes == 0 || now >= p.since+pushMemory {
+		p.bytes, p.since = 0, now
+	}
+	p.bytes += bytes
+}
+
+func (p *pushed) take(now time.Duration) int {
+	if now >= p.since+pushMemory {
+		return 0
+	}
+	bytes := p.bytes
+	p.bytes = 0
+	return bytes
+}
+
+// Push registers bytes that the peer does not answer. The next request covers them. It reports whether they are so many that the
+// caller should send a probe. A link that has not been slow needs at most one a second on each path.
+func (p *Path) Push(bytes int, now time.Duration) (needsProbe bool) {
+	a := p.access
+	p.pushed.add(bytes, now)
+	a.pushed.add(bytes, now)
+	if a.hasLimit(now) {
+		return p.pushed.bytes >= max(smallBytes, int(a.limit/16))
+	}
+	return p.pushed.bytes >= bulkBytes && a.pushed.bytes >= 2*bulkBytes && now >= p.lastSentAt+pushMemory
+}
+
+// forecast predicts the queue of a link that has been slow.
+type forecast struct {
+	limit   int64 // bytes per second; 0 if the link has not been slow
+	limitAt time.Duration
+	freeAt  time.Duration // when the requests under way will have passed at that rate
+}
+
+func (f *forecast) hasLimit(now time.Duration) bool {
+	return f.limit > 0 && now < f.limitAt+limitMemory
+}
+
+// backlog returns for how long the link is expected to be busy.
+func (f *forecast) backlog(now time.Duration) time.Duration { return max(f.freeAt-now, 0) }
+
+func (f *forecast) load(bytes int, now time.Duration) {
+	if f.hasLimit(now) {
+		f.freeAt = max(f.freeAt, now) + transferTime(bytes, f.limit)
+	}
+}
+
+// correctForecast takes an answer, after it has been measured. One that shows a higher rate is believed at once.
+func (a *Access) correctForecast(r *Request, x answer) {
+	if a.IsSlow(x.at) && a.knowsRate(x.at) {
+		if !a.hasLimit(x.at) {
+			a.limit = a.rate
+		}
+		a.limit, a.limitAt = min(a.limit, a.rate), x.at
+	}
+	if !a.hasLimit(x.at) {
+		return
+	}
+	a.limit = max(a.limit, rateOf(int64(r.ahead), max(x.at-r.aheadSince, time.Microsecond)))
+	a.freeAt = min(a.freeAt, x.at+transferTime(a.unanswered(), a.limit))
+}
+
+// unanswered returns the bytes under way on all open paths.
+func (a *Access) unanswered() (bytes int) {
+	for _, p := range a.busy {
+		if !p.closed {
+			bytes += p.inFlight()
+		}
+	}
+	return bytes
+}

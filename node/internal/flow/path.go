@@ -1,0 +1,192 @@
+package flow
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+const (
+	queueTarget   = time.Second // the delay that a full window adds to the fastest answer
+	initialWindow = 32 << 10    // of all paths together that have met no queue
+	maxWindow     = 4 << 20
+	maxGrowth     = 16   // of a window with one answer
+	maxPending    = 4096 // requests of one path whose answers are recognized
+)
+
+// Kind tells apart the requests of the layers that share a path.
+type Kind uint8
+
+// The kinds of requests.
+const (
+	Probe Kind = iota
+	Receipt
+	QuorumWrite
+	Pack
+	Block
+	Task
+	Repeat // of an earlier request, so that no answer is known to be its own
+)
+
+// Key identifies a request on its path. Requests with equal keys are answered in order.
+type Key struct {
+	Kind Kind
+	ID   uint64
+}
+
+// Path is one direction of the data on one connection.
+type Path struct {
+	queue
+	access  *Access
+	peer    step.Addr
+	pending []Request // those beyond passed, oldest first
+	closed  bool
+
+	pushed     pushed
+	lastSentAt time.Duration // of a request
+
+	window     int  // bytes that may be in flight
+	hasQueued  bool // an answer has met a queue, so the window has been fitted to a rate
+	leastDelay time.Duration
+	knowsLeast bool // a request has been answered that had no bulk before it, so leastDelay includes no queue
+	lastDelay  time.Duration
+	reachedAt  time.Duration // when the latest request that has been answered was sent
+}
+
+// NewPath returns the path of a new connection to a peer.
+func NewPath(a *Access, peer step.Addr) *Path { return &Path{access: a, peer: peer} }
+
+// Close ends the path with its connection. It does nothing for nil.
+func (p *Path) Close() {
+	if p != nil {
+		p.closed, p.pending = true, nil
+	}
+}
+
+// Send registers a request that, with its answer, moves some bytes along the path.
+func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
+	const overhead = 100 // the headers of a frame and of a packet
+	firstSentAt := now
+	if covered := p.pushed.take(now); covered > 0 {
+		bytes += covered
+		firstSentAt = p.pushed.since
+	}
+	bytes += overhead
+	p.lastSentAt = now
+	p.access.load(bytes, now)
+	p.access.markBusy(p)
+	r := Request{path: p, key: key, sentAt: now, bytes: bytes, firstSentAt: firstSentAt, delivered: p.access.delivered}
+	r.end, r.sharedEnd = p.add(bytes, now), p.access.add(bytes, now)
+	r.ahead, r.sharedAhead = p.inFlight(), p.access.inFlight()
+	if len(p.pending) == maxPending {
+		p.pending = p.pending[1:]
+	}
+	r.aheadSince = firstSentAt
+	if len(p.pending) > 0 {
+		r.aheadSince = p.pending[0].firstSentAt
+	}
+	p.pending = append(p.pending, r)
+	return r
+}
+
+// Answer takes the answer to a request, however late. It reports false for one that is unknown, or that a later one has overtaken.
+func (p *Path) Answer(key Key, now time.Duration) bool {
+	i := slices.IndexFunc(p.pending, func(r Request) bool { return r.key == key })
+	if i < 0 {
+		return false
+	}
+	r := p.pending[i]
+	if i == len(p.pending)-1 {
+		p.pending = p.pending[:0]
+	} else {
+		p.pending = p.pending[i+1:]
+	}
+	p.access.delivered += r.end - p.passed
+	p.passed, p.passedAt, p.reachedAt = r.end, now, r.sentAt
+
+	delay := max(now-r.sentAt, time.Microsecond)
+	p.lastDelay = delay
+	isFirst := p.leastDelay == 0
+	if isFirst || delay < p.leastDelay {
+		p.leastDelay = delay
+	}
+	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
+	least := p.leastDelay
+	if p.access.IsSlow(now) || !p.knowsLeast { // a new path has never seen the link without its queue
+		least = min(least, max(promptDelay, p.access.leastDelay()))
+	}
+	p.fitWindow(r.ahead, delay, least)
+	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: delay - least, isFirst: isFirst})
+	return true
+}
+
+// fitWindow sets the window to the bytes that would wait for queueTarget, given that some have taken a delay.
+func (p *Path) fitWindow(ahead int, delay, least time.Duration) {
+	fitting := min(int64(ahead)*int64(queueTarget+least)/int64(delay), int64(maxGrowth*ahead), maxWindow)
+	switch {
+	case delay-least < promptDelay:
+		p.window = min(max(p.window, int(fitting), 2*ahead), maxWindow)
+	case ahead > smallBytes:
+		p.window = int(fitting)
+		p.hasQueued = true
+	}
+}
+
+// HasRoom reports whether the window allows another request. It always allows one.
+func (p *Path) HasRoom(now time.Duration) bool {
+	if p.inFlight() == 0 || p.inFlight() < p.window {
+		return true
+	}
+	return !p.IsLimited(now) && max(p.inFlight(), p.access.inFlight()) < initialWindow
+}
+
+// HasSharedRoom is HasRoom for a caller that could use any of several paths. On a slow link, they all share one window. An idle
+// path still gets a request if it has been quick, and otherwise now and then. The answer shows whether the link really is
+// what holds up the others.
+func (p *Path) HasSharedRoom(now time.Duration) bool {
+	const idleDelays = 4
+	isDueATurn := p.IsIdle() && (p.lastDelay < queueTarget || now >= p.passedAt+idleDelays*p.lastDelay)
+	if !p.access.IsSlow(now) || isDueATurn {
+		return p.HasRoom(now)
+	}
+	return p.HasRoom(now) && p.access.awaited(now) <= p.window
+}
+
+// IsBackedUp reports whether the link is expected to be busy for long. Data that can wait then does, even on an idle path.
+func (p *Path) IsBackedUp(now time.Duration) bool { return p.access.backlog(now) > 2*queueTarget }
+
+// IsLimited reports whether the path, or the link that it shares, has been found to queue requests.
+func (p *Path) IsLimited(now time.Duration) bool { return p.hasQueued || p.access.IsSlow(now) }
+
+// IsCrowded reports whether the node's own link is congested, and not only with the requests of this path.
+func (p *Path) IsCrowded(now time.Duration) bool {
+	return p.access.IsCongested(now) && p.access.inFlight() > p.inFlight()
+}
+
+// IsIdle reports whether the path has no request under way.
+func (p *Path) IsIdle() bool { return p.inFlight() == 0 }
+
+// IsSilent reports whether the oldest request under way is overdue.
+func (p *Path) IsSilent(base, now time.Duration) bool {
+	return len(p.pending) > 0 && p.pending[0].IsOverdue(base, now)
+}
+
+// Window returns the bytes that may be in flight. They are what the path carries in about a second, or more if that is not known.
+func (p *Path) Window() int {
+	if p.hasQueued {
+		return p.window
+	}
+	return max(p.window, initialWindow)
+}
+
+// FrameBytes returns the size of a frame of which the window holds several.
+func (p *Path) FrameBytes(now time.Duration) int {
+	if p.access.IsSlow(now) {
+		return p.access.FrameBytes(now)
+	}
+	return max(p.Window()/4, minFrame)
+}
+
+// Delay returns how long the last answer took, or 0 if there has been none.
+func (p *Path) Delay() time.Duration { return p.lastDelay }

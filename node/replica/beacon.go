@@ -55,6 +55,7 @@ const (
 	maxPendingAsks = limits.BeaconQuestions // per connection
 	intactRecord   = "beacon/"              // plus a space id: this disk has everything that the beacon acknowledged in it
 	intactCommit   = uint64('B') << 56
+	parentsTimeout = 4 * Pace // for which a request waits for the parents of its operations
 )
 
 // NewBeacon returns a beacon for the spaces of q. Call it in the step in which the journal was recovered. first is the
@@ -171,7 +172,7 @@ func (b *Beacon) tryAnswer(x *pendingAsk, now time.Duration, out *step.Effects) 
 		return true
 	}
 	if x.needsPersisted == 0 {
-		if now < x.since+4*Pace && slices.ContainsFunc(x.supplied, k.log.Waiting) {
+		if now < x.since+parentsTimeout && slices.ContainsFunc(x.supplied, k.log.Waiting) {
 			return false
 		}
 		x.supplied = slices.DeleteFunc(x.supplied, func(id op.ID) bool {

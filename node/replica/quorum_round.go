@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -27,6 +28,10 @@ type round struct {
 	votes    []vote
 	done     func(by []step.Addr, out *step.Effects)
 	failed   func()
+
+	// Only in a write:
+	batch  []*pendingWrite // of the set
+	isHeld bool            // a request waits for the window of a link that is not silent
 }
 
 // vote holds the last request to one beacon in a round, and its last answer.
@@ -44,6 +49,13 @@ type vote struct {
 	epoch    [16]byte
 	named    map[*journal.Entry]bool
 	unknown  []op.ID // also named, but not admitted here
+
+	// Only in a write:
+	request    flow.Request  // the last one
+	repeats    int           // of operations that it has answered without
+	carriedAt  time.Duration // when the request was last known to be on its way
+	answeredAt time.Duration
+	isStale    bool // see markStale
 }
 
 // batchBytes limits the bytes of operations in one frame.
@@ -59,7 +71,8 @@ func (r *round) vote(beacon step.Addr) *vote {
 }
 
 // record stores a beacon's answer, which either continues or replaces the previous one.
-func (v *vote) record(f *wire.Answer) {
+func (v *vote) record(f *wire.Answer, now time.Duration) {
+	v.answeredAt = now
 	v.number, v.answered, v.partial, v.epoch = 0, true, f.Partial, f.Epoch
 	if v.offset == 0 {
 		v.named, v.unknown = map[*journal.Entry]bool{}, v.unknown[:0]
@@ -94,7 +107,7 @@ func (r *round) gather() {
 
 // agrees reports whether a beacon has named the whole set and nothing else that is relevant.
 func (r *round) agrees(v *vote) bool {
-	return v.answered && !v.more && v.epoch == r.space.epoch && len(v.unknown) == 0 && len(v.named) == len(r.set)
+	return v.answered && !v.more && !v.isStale && v.epoch == r.space.epoch && len(v.unknown) == 0 && len(v.named) == len(r.set)
 }
 
 // quorum returns the other intact beacons that agree, and reports whether they form a quorum in every placement. For heads a

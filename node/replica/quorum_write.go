@@ -24,42 +24,103 @@ func (q *Quorums) enqueue(p *pendingWrite) bool {
 // while the space has its limit of rounds are batched into the next.
 func (q *Quorums) write(s *space, now time.Duration) {
 	for len(s.unsent) > 0 && s.unsent[0].entry.Strict() && q.host.Limits.Allows(limits.QuorumWritesLimit, s.writes+1) {
-		n := 0
-		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= batchBytes && s.unsent[n].entry.Strict(); n++ {
+		n, most := 0, min(q.host.Uplink.FrameBytes(now), batchBytes)
+		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= most && s.unsent[n].entry.Strict(); n++ {
 			size += len(s.unsent[n].entry.Op.Bytes)
 		}
-		batch := s.unsent[:max(n, 1)]
+		batch := slices.Clone(s.unsent[:max(n, 1)])
 		s.unsent = s.unsent[len(batch):]
 		s.writes++
 		q.begin(q.writeRound(s, batch), now)
 	}
 }
 
-// writeRound returns the round that writes a batch. If it fails, the batch is queued again.
+// writeRound returns the round that writes a batch. If it fails, the rest of the batch is queued again.
 func (q *Quorums) writeRound(s *space, batch []*pendingWrite) *round {
-	r := &round{space: s, topic: wire.TopicOps}
+	r := &round{space: s, topic: wire.TopicOps, batch: batch}
 	for _, p := range batch {
 		r.set = append(r.set, p.entry)
 	}
 	slices.SortFunc(r.set, byIndex)
 	r.failed = func() {
 		s.writes--
-		s.unsent = slices.Concat(batch, s.unsent)
+		s.unsent = slices.Concat(r.batch, s.unsent)
+		slices.SortStableFunc(s.unsent, func(a, b *pendingWrite) int { return byIndex(a.entry, b.entry) })
 	}
 	r.done = func(by []step.Addr, out *step.Effects) {
 		s.writes--
-		for _, p := range batch {
-			n := out.Note(step.NoteDurable)
-			n.Op = p.entry.Op.ID
-			for _, b := range by {
-				n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(b))
-			}
-			if !p.recovered {
-				q.host.Durable(p.request, p.entry.Op.ID)
-			}
+		for _, p := range r.batch {
+			q.reportDurable(p, by, out)
 		}
 	}
 	return r
+}
+
+// tryFinishWrite is tryFinish for a write, whose answers count however late they are.
+func (q *Quorums) tryFinishWrite(r *round, now time.Duration, out *step.Effects) bool {
+	r.gather()
+	r.markStale()
+	q.finishNamed(r, out)
+	by, enough := r.quorum(q.host.Self)
+	if enough {
+		for _, b := range by {
+			r.space.stateOf(b).agreed++
+		}
+		r.done(by, out)
+		return true
+	}
+	if r.isUnderWay() {
+		r.deadline = max(r.deadline, now+parentsTimeout+Pace)
+	}
+	if now < r.deadline {
+		return false
+	}
+	r.failed()
+	return true
+}
+
+func (q *Quorums) reportDurable(p *pendingWrite, by []step.Addr, out *step.Effects) {
+	n := out.Note(step.NoteDurable)
+	n.Op = p.entry.Op.ID
+	for _, b := range by {
+		n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(b))
+	}
+	if !p.recovered {
+		q.host.Durable(p.request, p.entry.Op.ID)
+	}
+}
+
+// finishNamed takes the operations that a quorum has named out of a write round, so that none waits for another of its batch. It
+// leaves at least one.
+func (q *Quorums) finishNamed(r *round, out *step.Effects) {
+	isPartial := func(v vote) bool { return len(v.named) > 0 && len(v.named) < len(r.set) }
+	if !slices.ContainsFunc(r.votes, isPartial) {
+		return
+	}
+	r.batch = slices.DeleteFunc(r.batch, func(p *pendingWrite) bool {
+		by, enough := r.only(p.entry).quorum(q.host.Self)
+		if !enough || len(r.set) == 1 {
+			return false
+		}
+		r.set = slices.DeleteFunc(r.set, func(e *journal.Entry) bool { return e == p.entry })
+		for i := range r.votes {
+			delete(r.votes[i].named, p.entry)
+		}
+		q.reportDurable(p, by, out)
+		return true
+	})
+}
+
+// only returns a write round as it would be with a single one of its operations.
+func (r *round) only(e *journal.Entry) *round {
+	one := &round{space: r.space, topic: r.topic, set: []*journal.Entry{e}}
+	for _, v := range r.votes {
+		if v.named[e] {
+			v.named = map[*journal.Entry]bool{e: true}
+			one.votes = append(one.votes, v)
+		}
+	}
+	return one
 }
 
 // undurable returns the own operations that are waiting for beacons.

@@ -1,12 +1,14 @@
 package replica
 
 import (
+	"cmp"
 	"errors"
 	"math/rand/v2"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -52,6 +54,7 @@ type Host struct {
 	Durable func(request uint64, id op.ID)
 	Limits  *limits.Lowered // may be nil
 	Carried CarriedFunc     // may be nil
+	Uplink  *flow.Access    // that of Links; may be nil
 
 	// ByOwner reports whether an entry's author is an owner in its causal past. It may be nil if owners never change.
 	ByOwner func(*journal.Log, *journal.Entry) bool
@@ -89,17 +92,25 @@ type space struct {
 	pinnedAt      time.Duration // when pin was chosen or last had a link
 	nextRetireAt  time.Duration // no other retirement starts before this time
 	nextCompareAt map[step.Addr]time.Duration
+	states        map[step.Addr]*beaconState
 	detector      *failureDetector // nil if there are no spare beacons
 	intact        bool             // this node is a beacon, and has lost nothing that it acknowledged
 }
 
 // NewQuorums returns a Quorums with no spaces.
-func NewQuorums(h Host) *Quorums { return &Quorums{host: h} }
+func NewQuorums(h Host) *Quorums {
+	h.Uplink = cmp.Or(h.Uplink, &flow.Access{})
+	return &Quorums{host: h}
+}
 
 // Add adds a space with its first placement, which must have passed Check.
 func (q *Quorums) Add(log *journal.Log, first Placement) {
 	if q.space(log.ID) == nil {
-		q.spaces = append(q.spaces, &space{placementState: newPlacementState(log, first), nextCompareAt: map[step.Addr]time.Duration{}})
+		q.spaces = append(q.spaces, &space{
+			placementState: newPlacementState(log, first),
+			nextCompareAt:  map[step.Addr]time.Duration{},
+			states:         map[step.Addr]*beaconState{},
+		})
 	}
 }
 
@@ -174,13 +185,14 @@ func (q *Quorums) begin(r *round, now time.Duration) {
 
 // Answer handles a beacon's response to a probe or to its latest request in a round.
 func (q *Quorums) Answer(l *overlay.Link, f *wire.Answer, now time.Duration) {
+	l.Upload().Answer(writeKey(f.Number), now)
 	for _, s := range q.spaces {
 		s.onProbeAnswer(l.Peer, f, now)
 	}
 	for _, r := range q.rounds {
 		for i := range r.votes {
 			if v := &r.votes[i]; v.conn == l.Conn && v.number == f.Number && f.Number != 0 {
-				v.record(f)
+				v.record(f, now)
 			}
 		}
 	}
@@ -198,6 +210,10 @@ func (q *Quorums) Advance(now time.Duration, out *step.Effects) (waits bool) {
 		q.retire(s, now)
 	}
 	for _, r := range q.rounds {
+		if r.topic == wire.TopicOps {
+			q.askToWrite(r, now, out)
+			continue
+		}
 		for _, beacons := range [...][]step.Addr{r.space.beacons, r.proposed.Beacons} {
 			for _, b := range beacons {
 				if b != q.host.Self {
@@ -210,6 +226,9 @@ func (q *Quorums) Advance(now time.Duration, out *step.Effects) (waits bool) {
 }
 
 func (q *Quorums) tryFinish(r *round, now time.Duration, out *step.Effects) bool {
+	if r.topic == wire.TopicOps {
+		return q.tryFinishWrite(r, now, out)
+	}
 	if now >= r.deadline {
 		r.failed()
 		return true
@@ -222,7 +241,15 @@ func (q *Quorums) tryFinish(r *round, now time.Duration, out *step.Effects) bool
 	return enough
 }
 
-// ask sends the round's request to a beacon that does not agree yet, unless one is in flight. If the request would only
+// compare starts reconciliation with a beacon, unless it has just done so.
+func (q *Quorums) compare(s *space, l *overlay.Link, now time.Duration) {
+	if now >= s.nextCompareAt[l.Peer] {
+		s.nextCompareAt[l.Peer] = now + 4*Pace
+		q.host.Compare(l, s.log.ID)
+	}
+}
+
+// ask sends a read's request to a beacon that does not agree yet, unless one is in flight. If the request would only
 // repeat the last one, one side lacks what the other has, so they also reconcile.
 func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
 	if r.agrees(v) {
@@ -236,19 +263,13 @@ func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
 		if now < v.retryAt {
 			return
 		}
-		if now >= s.nextCompareAt[v.beacon] {
-			s.nextCompareAt[v.beacon] = now + 4*Pace
-			q.host.Compare(l, s.log.ID)
-		}
+		q.compare(s, l, now)
 		if len(v.unknown) > 0 && v.epoch == s.epoch {
 			return // a new answer would only be further ahead of this node
 		}
 	}
-	if v.answered && !v.more || r.topic == wire.TopicOps {
+	if v.answered && !v.more {
 		v.size = len(r.set)
-	}
-	if r.topic == wire.TopicOps {
-		clear(v.named) // the beacon names only the operations that it is sent
 	}
 	if r.topic != wire.TopicElement || v.conn != l.Conn || len(v.unknown) > 0 {
 		v.offset = 0

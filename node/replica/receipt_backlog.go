@@ -1,21 +1,52 @@
 package replica
 
 import (
+	"cmp"
+	"encoding/binary"
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// queuedRetries is the number of retry periods for which a request that seems to be queued is not repeated.
-const queuedRetries = 4
+// A request carries its whole operation. So writes that the links' windows cannot take yet are held, and then go in order to the
+// same few neighbours. Any other would have to fetch their ancestors over the same uplink.
 
-// sentRequest records when a receipt request for an operation was sent on a connection.
+// urgency says how far a write's requests may exceed the windows.
+type urgency uint8
+
+const (
+	paced  urgency = iota
+	fresh          // it is being saved in this step
+	urgent         // so it is, no other write waits, and no neighbour has room
+)
+
+// askFirst makes the first attempt at a new write.
+func (r *Replica) askFirst(p *pendingWrite, now time.Duration, out *step.Effects) {
+	p.urgency = fresh
+	r.ask(p, now, out)
+	if len(r.targets) == 0 && r.awaited == 1 {
+		p.urgency, p.attempts = urgent, 0
+		r.ask(p, now, out)
+	}
+	p.urgency = paced
+	r.probeSilent(r.targets, now, out)
+	r.holdIfBlocked(p, now)
+}
+
+// sentRequest is the last receipt request for an operation on a connection.
 type sentRequest struct {
-	conn        step.Conn
-	first, last time.Duration
+	conn step.Conn
+	flow.Request
+}
+
+func receiptKey(id op.ID) flow.Key {
+	return flow.Key{Kind: flow.Receipt, ID: binary.LittleEndian.Uint64(id[:])}
 }
 
 func (p *pendingWrite) sentOn(c step.Conn) *sentRequest {
@@ -26,28 +57,151 @@ func (p *pendingWrite) sentOn(c step.Conn) *sentRequest {
 	return &p.sent[i]
 }
 
-// noteSent records the current attempt's request on a link.
-func (r *Replica) noteSent(p *pendingWrite, l *overlay.Link) {
-	if s := p.sentOn(l.Conn); s != nil {
-		s.last = p.askedAt
+// isPaced reports whether requests on a link keep to its window. Only a neighbour answers probes, and links to node
+// releases before 5 keep their fixed period.
+func isPaced(l *overlay.Link, space op.SpaceID) bool { return l.Version >= wire.V5 && l.First(space) }
+
+// noteSent records a request on a link.
+func (r *Replica) noteSent(p *pendingWrite, l *overlay.Link, now time.Duration) {
+	if l.Version < wire.V5 {
 		return
 	}
-	p.sent = slices.DeleteFunc(p.sent, func(s sentRequest) bool { return r.overlay.Link(s.conn) == nil })
-	p.sent = append(p.sent, sentRequest{l.Conn, p.askedAt, p.askedAt})
+	key := receiptKey(p.entry.Op.ID)
+	if p.sentOn(l.Conn) != nil { // Karn's rule: a receipt does not say which copy has arrived
+		key = flow.Key{Kind: flow.Repeat}
+	}
+	p.sent = slices.DeleteFunc(p.sent, func(s sentRequest) bool { return s.conn == l.Conn || !s.IsOpen() })
+	p.sent = append(p.sent, sentRequest{l.Conn, l.Upload().Send(key, len(p.entry.Op.Bytes), now)})
 }
 
-// noteAnswered records how far a neighbour has got with the requests on a link.
-func (r *Replica) noteAnswered(p *pendingWrite, l *overlay.Link) {
-	if s := p.sentOn(l.Conn); s != nil {
-		r.answered[l.Conn] = max(r.answered[l.Conn], s.first)
+// isUnderWay reports whether an operation's last request on a link must not be repeated yet.
+func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
+	s := p.sentOn(l.Conn)
+	switch {
+	case s == nil:
+		return false
+	case !s.IsCarried():
+		return now < s.SentAt()+r.cfg.Retry
+	}
+	return isPaced(l, p.space) || now < s.SentAt()+timing.LongestWait
+}
+
+// hasRoom reports whether a link's window allows a request. A new write needs no room on a link that has always kept up.
+func (r *Replica) hasRoom(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
+	if l.Upload().IsBackedUp(now) && (!isPaced(l, p.space) || !l.Upload().IsIdle()) {
+		return p.urgency == urgent
+	}
+	if !isPaced(l, p.space) || l.Upload().HasRoom(now) {
+		return true
+	}
+	keepsUp := !l.Upload().IsLimited(now) && !l.Upload().IsSilent(r.cfg.Retry, now)
+	return p.urgency == urgent || p.urgency == fresh && keepsUp
+}
+
+// isCongested reports whether the uplink has no room for spare requests.
+func (r *Replica) isCongested(now time.Duration) bool { return r.overlay.Uplink().IsCongested(now) }
+
+// wanted returns how many neighbours are asked at once.
+func (r *Replica) wanted(now time.Duration) int {
+	if r.isCongested(now) {
+		return r.cfg.Receipts
+	}
+	return r.cfg.Receipts + r.cfg.Spare
+}
+
+// holdIfBlocked queues a write that awaits too few neighbours, if a window may be the reason.
+func (r *Replica) holdIfBlocked(p *pendingWrite, now time.Duration) {
+	lacksRoom := func(l *overlay.Link) bool { return isPaced(l, p.space) && !l.Upload().HasRoom(now) }
+	if !p.isHeld && r.countMissing(p, now) > 0 && (len(r.held) > 0 || slices.ContainsFunc(r.overlay.Links(), lacksRoom)) {
+		r.hold(p)
 	}
 }
 
-// seemsQueued reports whether an operation's last request on a link is probably still on its way: the neighbour gives
-// receipts, but has answered no later request. Each repeat carries the whole operation and joins the same queue, so on a
-// slow link repeats would leave no room for anything else.
-func (r *Replica) seemsQueued(p *pendingWrite, l *overlay.Link) bool {
-	s := p.sentOn(l.Conn)
-	answered, answers := r.answered[l.Conn]
-	return l.Version >= wire.V5 && s != nil && answers && answered <= s.last && p.askedAt < s.last+queuedRetries*r.cfg.Retry
+func (r *Replica) hold(p *pendingWrite) {
+	p.isHeld = true
+	i := len(r.held)
+	for i > 0 && p.entry.Older(r.held[i-1].entry) {
+		i--
+	}
+	r.held = slices.Insert(r.held, i, p)
+}
+
+// sendHeld asks about the held writes, oldest first, as far as the windows allow.
+func (r *Replica) sendHeld(now time.Duration, out *step.Effects) {
+	if len(r.held) == 0 {
+		return
+	}
+	links := r.preferredLinks(now)
+	for len(r.held) > 0 {
+		p := r.held[0]
+		if !r.isDurable(p) && !r.askPreferred(p, links, now, out) {
+			break
+		}
+		p.isHeld = false
+		r.held = r.held[1:]
+	}
+	r.flushBatches(out)
+}
+
+// preferredLinks returns the links that are not silent, those first on which the most receipts have come.
+func (r *Replica) preferredLinks(now time.Duration) []*overlay.Link {
+	links := slices.DeleteFunc(slices.Clone(r.overlay.Links()), func(l *overlay.Link) bool {
+		return l.Version >= wire.V5 && l.Upload().IsSilent(r.cfg.Retry, now)
+	})
+	slices.SortStableFunc(links, func(a, b *overlay.Link) int { return cmp.Compare(r.receipts[b.Conn], r.receipts[a.Conn]) })
+	return links
+}
+
+// askPreferred asks the first neighbours that a write needs. It reports false if it must wait for the window of one of them, or
+// for a silent one.
+func (r *Replica) askPreferred(p *pendingWrite, links []*overlay.Link, now time.Duration, out *step.Effects) (done bool) {
+	missing := r.countMissing(p, now)
+	done = true
+	r.targets = r.targets[:0]
+	for _, l := range links {
+		if missing <= 0 || !p.entry.Strict() {
+			break
+		}
+		if !l.Serves(p.space) || slices.Contains(p.from, l.Peer) || slices.Contains(p.askedPeers, l.Peer) || r.isUnderWay(p, l, now) {
+			continue
+		}
+		missing--
+		if !l.Roomy() || !r.hasRoom(p, l, now) {
+			done = false
+			continue
+		}
+		r.targets = append(r.targets, l)
+		p.askedPeers = append(p.askedPeers, l.Peer)
+		p.askedAt = now
+	}
+	r.send(p, now, out)
+	maySpeakAgain := len(links) < len(r.overlay.Links())
+	return done && (missing <= 0 || !maySpeakAgain || !p.entry.Strict())
+}
+
+// countMissing returns how many more neighbours a write needs, besides those that have answered or are not overdue.
+func (r *Replica) countMissing(p *pendingWrite, now time.Duration) int {
+	n := r.cfg.Receipts - len(p.from)
+	for i := range p.sent {
+		s := &p.sent[i]
+		if !s.IsOverdue(r.cfg.Retry, now) && !slices.Contains(p.from, r.overlay.Link(s.conn).Peer) {
+			n--
+		}
+	}
+	return n
+}
+
+// mayWait reports whether a write's retry can be put off, because the uplink is congested and no neighbour has failed it.
+func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
+	return r.isCongested(now) && (p.isHeld || r.countMissing(p, now) <= 0)
+}
+
+// probeSilent probes the neighbours that have left requests unanswered. One that declines a receipt says nothing, so only the
+// answer to a probe shows that a request may be repeated.
+func (r *Replica) probeSilent(links []*overlay.Link, now time.Duration, out *step.Effects) {
+	for _, l := range links {
+		if l.Version >= wire.V5 && l.Upload().IsSilent(r.cfg.Retry, now) {
+			r.overlay.Probe(l, out)
+		}
+	}
 }

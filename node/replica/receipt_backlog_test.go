@@ -1,42 +1,44 @@
 package replica
 
 import (
+	"bytes"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// TestQueuedRequestIsNotRepeated checks the seconds at which a request is repeated on a link. It is every retry period if
-// the neighbour has never answered, at once if it has passed over the request, and rarely while it answers earlier ones.
-func TestQueuedRequestIsNotRepeated(t *testing.T) {
+// TestCarriedRequestIsNotRepeated checks the seconds at which a request is repeated on a link. That is never while the link may
+// carry it, and in every retry period once the neighbour has passed over it or runs a node release before 5.
+func TestCarriedRequestIsNotRepeated(t *testing.T) {
 	for _, c := range []struct {
-		answered int // which of three requests, sent 1 ms apart; -1 for none
+		answered int // which of three requests; -1 for none
 		version  uint8
 		want     string // the seconds at which the middle one is repeated
-	}{{-1, wire.V5, "12345678"}, {0, wire.V5, "48"}, {0, wire.V4, "12345678"}, {2, wire.V5, "15"}} {
+	}{{-1, wire.V5, ""}, {0, wire.V5, ""}, {0, wire.V4, "12345678"}, {2, wire.V5, "1"}} {
 		h := newHost(1, op.NewStore(1<<20), 1)
 		h.overlay.Link(1).Version = c.version
-		var ids []op.ID
+		var entries []*journal.Entry
 		for i := range 3 {
-			e := h.write()
-			h.Saved(h.log.ID, e, uint64(i), time.Duration(i)*time.Millisecond, &h.out)
+			entries = append(entries, h.write())
+			h.Saved(h.log.ID, entries[i], uint64(i), 0, &h.out)
 			h.carry()
-			ids = append(ids, e.Op.ID)
 		}
 		if c.answered >= 0 {
-			h.receipt(1, ids[c.answered])
+			h.receipt(1, entries[c.answered].Op.ID)
 		}
 		got := ""
 		for second := 1; second <= 8; second++ {
-			before := h.own[ids[1]].sentOn(1).last
-			h.Retry(time.Duration(second)*time.Second+2*time.Millisecond, &h.out)
-			h.carry()
-			if h.own[ids[1]].sentOn(1).last != before && h.sent[1] > 0 {
+			h.Retry(time.Duration(second)*time.Second, &h.out)
+			if slices.ContainsFunc(h.out.List, func(e step.Effect) bool { return bytes.Contains(e.(*step.Send).Bytes, entries[1].Op.Bytes) }) {
 				got += strconv.Itoa(second)
 			}
+			h.carry()
 		}
 		if got != c.want {
 			t.Errorf("%+v: got %s", c, got)

@@ -1,6 +1,8 @@
 package replica
 
 import (
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -9,7 +11,7 @@ import (
 )
 
 // A neighbour whose disk is full or stalled can give no receipt for hours. It must still be asked for every write in each
-// round, because it may decline only some. So the requests for stalled writes share frames.
+// round, because it may decline only some. So the requests for stalled writes share frames, and so do those of a backlog.
 
 // maxBatchBytes bounds the operations in one frame. A batch takes the link's credit only when it is sent, so it is small.
 const maxBatchBytes = 16 << 10
@@ -24,15 +26,20 @@ type requestBatch struct {
 
 // isBatched reports whether the requests for a write share frames with others.
 func (p *pendingWrite) isBatched() bool {
-	return p.attempts >= stalledAttempts && len(p.entry.Op.Bytes) <= maxBatchBytes
+	return (p.isHeld || p.attempts >= stalledAttempts) && len(p.entry.Op.Bytes) <= maxBatchBytes
 }
 
 // addToBatches queues a write's request for each target. The caller must call flushBatches in the same step.
-func (r *Replica) addToBatches(p *pendingWrite, out *step.Effects) {
+func (r *Replica) addToBatches(p *pendingWrite, now time.Duration, out *step.Effects) {
 	encoded := p.entry.Op.Bytes
 	for _, l := range r.targets {
 		b := r.batchFor(l, p.space)
-		if len(b.ops) == limits.ReceiptsPerPush || b.bytes+len(encoded) > maxBatchBytes {
+		most := maxBatchBytes
+		if p.isHeld {
+			most = min(most, l.Upload().FrameBytes(now))
+		}
+		isFull := len(b.ops) == limits.ReceiptsPerPush || b.bytes+len(encoded) > most
+		if isFull && len(b.ops) > 0 {
 			r.sendBatch(b, out)
 		}
 		b.ops = append(b.ops, encoded)

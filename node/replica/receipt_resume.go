@@ -20,9 +20,10 @@ func (r *Replica) Resume(now time.Duration, out *step.Effects) {
 	r.flushBatches(out)
 }
 
-// Refill requests receipts for further operations from the backlog. Call it when receipts have arrived or a strict
-// commit has completed.
+// Refill requests receipts for further operations that are held or in the backlog. Call it when receipts have arrived or a
+// strict commit has completed.
 func (r *Replica) Refill(now time.Duration, out *step.Effects) {
+	r.sendHeld(now, out)
 	if len(r.waiting) == 0 || !r.waiting[0].recovered {
 		return
 	}
@@ -39,7 +40,7 @@ func (r *Replica) Refill(now time.Duration, out *step.Effects) {
 func (r *Replica) isDurable(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p }
 
 func (r *Replica) resume(p *pendingWrite, now time.Duration, out *step.Effects) {
-	if r.isDurable(p) {
+	if r.isDurable(p) || p.isHeld {
 		return
 	}
 	links := r.overlay.Links()
@@ -50,8 +51,10 @@ func (r *Replica) resume(p *pendingWrite, now time.Duration, out *step.Effects) 
 		p.askedAt = now
 	}
 	r.targets = r.targets[:0]
-	for i := 0; i < len(links) && len(p.askedPeers) < r.cfg.Receipts+r.cfg.Spare; i++ {
-		r.addTargets(p, links[i:i+1])
+	isQueued := len(r.held) > 0 && len(p.askedPeers) < r.cfg.Receipts // it takes its turn
+	for i := 0; i < len(links) && len(p.askedPeers) < r.wanted(now) && !isQueued; i++ {
+		r.addTargets(p, links[i:i+1], now)
 	}
-	r.send(p, out)
+	r.send(p, now, out)
+	r.holdIfBlocked(p, now)
 }

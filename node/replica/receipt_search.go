@@ -48,7 +48,7 @@ func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.
 	for _, x := range s.peers {
 		l := r.overlay.Await(x.addr, out)
 		isOnTrial := x.wasAsked && !x.hasRoom
-		if l == nil || isOnTrial || !r.mayAskPassive(p, l) {
+		if l == nil || isOnTrial || !r.mayAskPassive(p, l, now) {
 			continue
 		}
 		if !x.wasAsked {
@@ -57,12 +57,12 @@ func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.
 		}
 		r.targets = append(r.targets, l)
 	}
-	r.send(p, out)
+	r.send(p, now, out)
 }
 
-func (r *Replica) mayAskPassive(p *pendingWrite, l *overlay.Link) bool {
+func (r *Replica) mayAskPassive(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
 	isPassive := l.Open(p.space) && !l.Serves(p.space)
-	return isPassive && l.Roomy() && !slices.Contains(p.from, l.Peer) && !r.seemsQueued(p, l)
+	return isPassive && l.Roomy() && !slices.Contains(p.from, l.Peer) && !r.isUnderWay(p, l, now)
 }
 
 // fill gives the turn to untried peers of a passive view, until n have it. Once all are tried, it starts over.

@@ -45,6 +45,8 @@ type pendingWrite struct {
 	askedPeers []step.Addr // cleared once all neighbours have been asked
 	from       []step.Addr // the hosts that gave receipts, sorted
 	sent       []sentRequest
+	urgency    urgency
+	isHeld     bool // it is in Replica.held
 }
 
 // owedReceipt is a receipt to be sent once the operation is strictly on disk.
@@ -68,7 +70,9 @@ type Replica struct {
 	batches []*requestBatch // empty between steps
 	quorums *Quorums        // nil if no space has beacons
 
-	answered map[step.Conn]time.Duration // when the latest request that a connection has answered was first sent
+	awaited  int               // the values of own that are from this boot
+	held     []*pendingWrite   // writes that wait for a window, oldest first
+	receipts map[step.Conn]int // how many have counted, by connection
 	searches map[op.SpaceID]*search
 }
 
@@ -76,7 +80,7 @@ type Replica struct {
 func New(cfg Config, o *overlay.Overlay) *Replica {
 	return &Replica{
 		cfg: cfg, overlay: o,
-		own: map[op.ID]*pendingWrite{}, answered: map[step.Conn]time.Duration{}, searches: map[op.SpaceID]*search{},
+		own: map[op.ID]*pendingWrite{}, receipts: map[step.Conn]int{}, searches: map[op.SpaceID]*search{},
 	}
 }
 
@@ -87,8 +91,15 @@ func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now 
 		return
 	}
 	r.own[e.Op.ID] = p
+	r.awaited++
 	r.waiting = append(r.waiting, p)
-	r.ask(p, now, out)
+	if r.awaited > 1 && (len(r.held) > 0 || r.isCongested(now)) {
+		p.askedAt = now
+		r.hold(p)
+		r.sendHeld(now, out)
+		return
+	}
+	r.askFirst(p, now, out)
 }
 
 // Recovered takes the own operations from earlier boots that may lack receipts, in the order in which they were saved.
@@ -139,24 +150,24 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 	p.attempts++
 	r.targets = r.targets[:0]
 	links := r.overlay.Links()
-	if r.addTargets(p, links); len(r.targets) < r.cfg.Receipts+r.cfg.Spare {
+	if r.addTargets(p, links, now); len(r.targets) < r.wanted(now) {
 		p.askedPeers = p.askedPeers[:0]
 		for _, l := range r.targets {
 			p.askedPeers = append(p.askedPeers, l.Peer)
 		}
-		r.addTargets(p, links)
+		r.addTargets(p, links, now)
 	}
 	r.turn++
-	r.send(p, out)
+	r.send(p, now, out)
 }
 
-func (r *Replica) send(p *pendingWrite, out *step.Effects) {
+func (r *Replica) send(p *pendingWrite, now time.Duration, out *step.Effects) {
 	for _, l := range r.targets {
-		r.noteSent(p, l)
+		r.noteSent(p, l, now)
 		r.carried.report(l, p.space, p.entry.Op.Bytes)
 	}
 	if p.isBatched() {
-		r.addToBatches(p, out)
+		r.addToBatches(p, now, out)
 	} else if len(r.targets) > 0 {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)
 	}
@@ -164,18 +175,18 @@ func (r *Replica) send(p *pendingWrite, out *step.Effects) {
 
 // addTargets adds the neighbours that have neither given a receipt nor been asked. It adds none while this host could
 // still lose the operation itself.
-func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
+func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link, now time.Duration) {
 	if !p.entry.Strict() {
 		return
 	}
 	for i := range links {
 		l := links[(r.turn+i)%len(links)]
-		if r.seemsQueued(p, l) {
+		if r.isUnderWay(p, l, now) || !r.hasRoom(p, l, now) {
 			continue
 		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
 		isUnasked := !has && !slices.Contains(p.askedPeers, l.Peer)
-		needsMore := len(r.targets) < r.cfg.Receipts+r.cfg.Spare
+		needsMore := len(r.targets) < r.wanted(now)
 		if isUnasked && needsMore && l.Serves(p.space) && l.Roomy() {
 			r.targets = append(r.targets, l)
 			p.askedPeers = append(p.askedPeers, l.Peer)
@@ -185,11 +196,12 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link) {
 
 // Opened asks a new neighbour for receipts for the operations that were saved when there were too few neighbours to ask.
 func (r *Replica) Opened(l *overlay.Link, out *step.Effects) {
+	now := r.overlay.Now()
 	for _, p := range r.waiting {
-		if r.own[p.entry.Op.ID] == p && len(p.askedPeers) < r.cfg.Receipts+r.cfg.Spare {
+		if r.own[p.entry.Op.ID] == p && !p.isHeld && len(p.askedPeers) < r.wanted(now) {
 			r.targets = r.targets[:0]
-			r.addTargets(p, []*overlay.Link{l})
-			r.send(p, out)
+			r.addTargets(p, []*overlay.Link{l}, now)
+			r.send(p, now, out)
 		}
 	}
 	r.flushBatches(out)
@@ -238,7 +250,7 @@ func (r *Replica) Decline(id op.ID) {
 
 // ConnDown forgets the receipts owed on a closed connection.
 func (r *Replica) ConnDown(in *step.ConnDown) {
-	delete(r.answered, in.Conn)
+	delete(r.receipts, in.Conn)
 	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.conn == in.Conn })
 }
 
@@ -283,6 +295,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 	}
 	for raw := range f.IDs.All() {
 		id := op.ID(raw)
+		l.Upload().Answer(receiptKey(id), r.overlay.Now())
 		p := r.own[id]
 		if p == nil || p.space != f.Space {
 			continue
@@ -292,7 +305,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 			continue
 		}
 		p.from = slices.Insert(p.from, i, l.Peer)
-		r.noteAnswered(p, l)
+		r.receipts[l.Conn]++
 		r.extendTurn(p.space, l.Peer, p.askedAt)
 		if len(p.from) < r.cfg.Receipts {
 			continue
@@ -304,6 +317,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 			n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(a))
 		}
 		if !p.recovered {
+			r.awaited--
 			durable(p.request, id)
 		}
 	}
@@ -315,9 +329,13 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 	r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p })
 	r.fill()
 	for _, p := range r.waiting {
+		if now >= p.askedAt+r.cfg.Retry && r.mayWait(p, now) {
+			p.askedAt = now
+		}
 		if now >= p.askedAt+r.cfg.Retry {
 			r.ask(p, now, out)
 			r.askPassivePeers(p, now, out)
+			r.holdIfBlocked(p, now)
 		}
 		w := p.askedAt + r.cfg.Retry - now
 		if p.attempts >= stalledAttempts {
@@ -328,6 +346,9 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 		}
 	}
 	r.flushBatches(out)
+	if len(r.waiting) > 0 {
+		r.probeSilent(r.overlay.Links(), now, out)
+	}
 	return wait
 }
 

@@ -1,5 +1,4 @@
-# After its only beacon has lost records, an author sends one batch of operations again at every round trip, and none of them becomes durable
-# (durability/eventual-durability). The beacon gives receipts for all but one, and a round of Quorums.write needs them all.
+# durability: a write becomes durable although its beacon gives no receipt for another write of its batch.
 lgos-sim-plan: 1
 seed: 169953448853397
 nodes: 11

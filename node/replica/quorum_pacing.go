@@ -1,0 +1,168 @@
+package replica
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// A write round keeps to the windows of its links, and outlasts its deadline while they still carry its requests. A beacon drops
+// some requests without a word, so a silent one is probed with an empty write before anything is repeated.
+
+// maxRepeatDoublings limits the pause before operations that a beacon has not named are sent again, which doubles from Pace.
+const maxRepeatDoublings = 3
+
+// beaconState is what a client keeps of one beacon between rounds.
+type beaconState struct {
+	agreed  int           // write rounds in which its answer has counted
+	probeAt time.Duration // it is not probed before this time
+}
+
+func writeKey(number uint64) flow.Key { return flow.Key{Kind: flow.QuorumWrite, ID: number} }
+
+func (s *space) stateOf(beacon step.Addr) *beaconState {
+	if s.states[beacon] == nil {
+		s.states[beacon] = &beaconState{}
+	}
+	return s.states[beacon]
+}
+
+// markStale disregards the answers of a write round that are too far apart. A beacon that has lost its disk waits for roundTimeout
+// before it recovers from the others, so it must have been running within that time before the last of them answered.
+func (r *round) markStale() {
+	var last time.Duration
+	for i := range r.votes {
+		if v := &r.votes[i]; len(v.named) > 0 {
+			last = max(last, v.answeredAt)
+		}
+	}
+	for i := range r.votes {
+		v := &r.votes[i]
+		v.isStale = len(v.named) > 0 && v.request.ReachedAt()+roundTimeout <= last
+	}
+}
+
+// isUnderWay reports whether a write round may still end without repeating anything.
+func (r *round) isUnderWay() bool {
+	return r.isHeld || slices.ContainsFunc(r.votes, func(v vote) bool {
+		return v.number != 0 && v.request.IsCarried() || v.isStale && v.request.IsOpen()
+	})
+}
+
+// hasSetback reports whether a beacon is overdue in a write round, or has answered without agreeing.
+func (r *round) hasSetback(now time.Duration) bool {
+	return slices.ContainsFunc(r.votes, func(v vote) bool {
+		if v.number != 0 {
+			return v.request.IsOverdue(timing.Retry, now)
+		}
+		return v.answered && !r.agrees(&v)
+	})
+}
+
+// chooseBeacons returns the beacons to which a space's writes go while all is well. On a congested uplink they are just a quorum,
+// and the others fetch the operations from those.
+func (q *Quorums) chooseBeacons(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
+	if !q.host.Uplink.IsCongested(now) {
+		return s.beacons
+	}
+	for _, p := range s.active {
+		responsive := slices.DeleteFunc(slices.Clone(p.Beacons), func(b step.Addr) bool {
+			if b == q.host.Self {
+				return true
+			}
+			l := q.host.Links.Reach(b, out)
+			return l == nil || l.Upload().IsSilent(timing.Retry, now)
+		})
+		if len(responsive) < p.Acks {
+			return s.beacons
+		}
+		slices.SortStableFunc(responsive, func(a, b step.Addr) int { return cmp.Compare(s.stateOf(b).agreed, s.stateOf(a).agreed) })
+		chosen = append(chosen, responsive[:p.Acks]...)
+	}
+	return chosen
+}
+
+// askToWrite sends the requests of a write round that are due.
+func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
+	chosen := q.chooseBeacons(r.space, now, out)
+	asksAll := r.hasSetback(now)
+	r.isHeld = false
+	for _, b := range r.space.beacons {
+		if b == q.host.Self {
+			continue
+		}
+		v := r.vote(b)
+		isInvolved := asksAll || v.conn != 0 || slices.Contains(chosen, b)
+		if r.agrees(v) || !isInvolved {
+			continue
+		}
+		l := q.host.Links.Reach(b, out)
+		if l == nil || l.Version < wire.V3 || !l.Open(r.space.log.ID) || !l.Roomy() {
+			continue
+		}
+		switch isDue := v.isDue(l, now); {
+		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(timing.Retry, now):
+			q.probe(r.space, l, now, out)
+		case !isDue:
+		case l.Upload().HasRoom(now):
+			q.sendWrite(r, v, l, now, out)
+		default:
+			r.isHeld = true
+		}
+	}
+}
+
+// isDue reports whether a beacon that does not agree yet should be sent a write round's operations over a link.
+func (v *vote) isDue(l *overlay.Link, now time.Duration) bool {
+	switch {
+	case v.isStale:
+		return v.conn != l.Conn
+	case v.number == 0:
+		return now >= v.retryAt
+	case v.conn != l.Conn:
+		return v.request.IsOverdue(timing.Retry, now)
+	case v.request.IsCarried():
+		v.carriedAt = now
+		return false
+	}
+	return now >= max(v.request.SentAt()+roundTimeout, v.carriedAt+parentsTimeout+Pace) // until then it may wait at the beacon
+}
+
+// sendWrite sends a beacon the operations of a write round. If it has answered without them, one side lacks what the other has,
+// so they also reconcile.
+func (q *Quorums) sendWrite(r *round, v *vote, l *overlay.Link, now time.Duration, out *step.Effects) {
+	s := r.space
+	if v.answered && !v.isStale {
+		v.repeats++
+		q.compare(s, l, now)
+	}
+	clear(v.named) // the beacon names only the operations that it is sent
+	q.asks++
+	v.conn, v.number, v.offset, v.isStale = l.Conn, q.asks, 0, false
+	v.retryAt = now + Pace<<min(v.repeats, maxRepeatDoublings)
+	ops, size := r.lacking(v), 0
+	for _, raw := range ops {
+		size += len(raw)
+	}
+	v.request = l.Upload().Send(writeKey(v.number), size, now)
+	q.host.Carried.report(l, s.log.ID, ops...)
+	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: wire.TopicOps, Ops: ops}, out)
+}
+
+// probe sends a beacon an empty write. Its answer shows that the earlier requests have arrived, and that the beacon is running.
+func (q *Quorums) probe(s *space, l *overlay.Link, now time.Duration, out *step.Effects) {
+	state := s.stateOf(l.Peer)
+	if now < state.probeAt {
+		return
+	}
+	state.probeAt = now + timing.Retry
+	q.asks++
+	l.Upload().Send(writeKey(q.asks), 0, now)
+	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: q.asks, Topic: wire.TopicOps}, out)
+}

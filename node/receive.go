@@ -58,6 +58,9 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 	if l != nil {
 		peer = l.Peer
 	}
+	if isResponse && l != nil && n.reconciler != nil {
+		n.reconciler.Responded(l, log.ID, ops, n.now.Mono)
+	}
 	n.cfg.Store.Preload(ops)
 	for _, b := range ops {
 		for _, e := range n.journal.ReceiveFor(log, peer, b, n.out) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -36,7 +37,7 @@ type queuedOp struct {
 	op   *op.Operation
 	hops uint16
 
-	byReference bool // the link has carried it already
+	isRequested bool // the peer has asked for it
 }
 
 func priority(o *op.Operation) int {
@@ -102,15 +103,22 @@ func (b *Broadcast) markBusy(p *Peer) {
 // and links share the uplink. A link without credit carries no announcements, so an overloaded node attracts no further
 // requests.
 func (b *Broadcast) send() {
+	isCutOff := len(b.busy) > 0 && b.overlay.IsCutOff()
+	if isCutOff || len(b.busy) > 0 && b.isCongested() {
+		b.withdrawCopies(!isCutOff)
+	}
 	for k := range numPriorities {
 		for _, p := range b.busy {
-			for len(p.queues[k]) > 0 && p.Link.Roomy() {
+			for len(p.queues[k]) > 0 && p.Link.Roomy() && !b.holdsBack(p, k) {
 				b.push(p, k)
 			}
 		}
 	}
 	if b.announceAt <= b.now {
 		b.announceAt = 0
+	}
+	if b.announceAt == 0 && len(b.busy) > 0 && b.isCongested() {
+		b.announceAt = b.now + max(b.policy.Batch, timing.AnnounceBatch)
 	}
 	b.busy = slices.DeleteFunc(b.busy, func(p *Peer) bool {
 		for len(p.wants) > 0 {
@@ -132,11 +140,11 @@ func (b *Broadcast) push(p *Peer, k int) {
 		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > pushBytes {
 			break
 		}
-		f.Ops = append(f.Ops, x.payload())
+		f.Ops = append(f.Ops, wire.Payload{Hops: x.hops, Op: x.op.Bytes})
 		size += len(x.op.Bytes)
 	}
 	p.queues[k], p.bytes = slices.Delete(p.queues[k], 0, len(f.Ops)), p.bytes-size
-	p.topic.Send(p, f)
+	b.overlay.SendData(p.Link, f, size, b.out)
 }
 
 // sendMentions sends the start of a list in frame f, which must alias b.ihave, and returns the rest.

@@ -110,7 +110,7 @@ func (s *spaceSync) onWant(p *partner, f *wire.Want) {
 func (s *spaceSync) sendWanted(p *partner) {
 	s.g.batches(p.wanted, func(ops [][]byte) {
 		if p.link.Roomy() {
-			s.send(p, &wire.Push{Space: s.log.ID, Ops: ops})
+			s.g.overlay.SendData(p.link, &wire.Push{Space: s.log.ID, Ops: ops}, totalBytes(ops), s.out)
 			p.wanted = p.wanted[len(ops):]
 		}
 	})

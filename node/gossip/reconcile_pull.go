@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -16,9 +17,10 @@ import (
 // may just be slow. No other pull starts on that link meanwhile, so pulls do not pile up behind a partition.
 type pull struct {
 	wire.Session
-	claim           wire.Frontier
-	count           uint32 // size of the log at the start
-	since, deadline time.Duration
+	claim wire.Frontier
+	count uint32 // size of the log at the start
+	since time.Duration
+	wait  flow.Stream
 
 	cells  int   // number sent
 	ranges int64 // number answered
@@ -27,7 +29,16 @@ type pull struct {
 	first    wire.IDs // the first operation received
 	received int
 	resumed  int // value of received at the last Resume
+
+	isOverlapped bool // an earlier pull has been answered meanwhile, so this one may well bring the same operations
+	hasRepeated  bool // it has done so since the last Resume
 }
+
+// maxOwed is the bytes that a supplier may send before it learns that another has been faster.
+const maxOwed = 64 << 10
+
+// deadline returns when the pull is overdue, unless it delivers more. No supplier keeps the turn for longer than maxSyncDuration.
+func (x *pull) deadline() time.Duration { return min(x.wait.Deadline(), x.since+maxSyncDuration) }
 
 // small reports whether a pull is expected to deliver little. Requests for missing parents do not wait for such pulls,
 // which follow each other without a gap on slow links.
@@ -43,9 +54,10 @@ func (s *spaceSync) startPull(p *partner) {
 	}
 	s.releaseTurn()
 	p.pulls++
+	p.owed = maxOwed
 	x := &pull{
 		Session: wire.Session{Space: s.log.ID, Number: p.pulls},
-		claim:   p.claim.Frontier, count: uint32(s.log.Count()), since: s.now, deadline: s.now + syncTimeout,
+		claim:   p.claim.Frontier, count: uint32(s.log.Count()), since: s.now, wait: s.g.overlay.Downlink().Expect(syncTimeout, s.now),
 	}
 	p.pull, p.claim, s.turnHolder = x, nil, p
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
@@ -79,8 +91,8 @@ func (s *spaceSync) onProgress(p *partner, f *wire.Progress) {
 		s.charge(hashed)
 		x.cells = int(f.Cells)
 		s.send(p, &wire.Cells{Session: x.Session, Cells: cells})
-	case f.State == wire.More && x.received > x.resumed && s.turnHolder == p && s.busy():
-		x.resumed = x.received
+	case f.State == wire.More && (x.received > x.resumed || x.hasRepeated) && s.now < x.deadline():
+		x.resumed, x.hasRepeated = x.received, false
 		s.send(p, &wire.Resume{Session: x.Session})
 	default:
 		s.endPull(p)
@@ -125,23 +137,40 @@ func (r *Reconciler) Supplied(l *overlay.Link, space op.SpaceID, fresh []*journa
 		}
 	}
 	x.received += len(fresh)
-	limit := x.since + maxSyncDuration
-	x.prolong(size, now, limit)
+	x.wait.Advance(size, now)
 	if s.turnHolder != nil && s.turnHolder != p {
-		s.turnHolder.pull.prolong(size, now, limit)
+		s.turnHolder.pull.wait.Extend(size, now)
 	}
 	return true
 }
 
-// prolong moves a pull's deadline by a syncTimeout for each pushBytes of new operations, however they are split into frames.
-// The deadline is never more than one timeout ahead, so a supplier cannot save up time.
-func (x *pull) prolong(size int, now, limit time.Duration) {
-	if size == 0 {
+// Responded prolongs the turn for the late response to an earlier pull, even if that brings nothing new. It has taken the link's
+// time, and each further pull would add another. The pull that has the turn may then repeat those operations, or none would
+// get beyond them.
+func (r *Reconciler) Responded(l *overlay.Link, space op.SpaceID, ops [][]byte, now time.Duration) {
+	s, p := r.shared(l, space)
+	if s == nil || s.turnHolder == nil || p.owed == 0 {
 		return
 	}
-	earned := syncTimeout * time.Duration(size) / pushBytes
-	deadline := min(max(x.deadline, now)+earned, now+syncTimeout, limit)
-	x.deadline = max(x.deadline, deadline)
+	x := s.turnHolder.pull
+	switch {
+	case s.turnHolder != p:
+		x.isOverlapped = true
+	case x.isOverlapped:
+		x.hasRepeated = true
+	default:
+		return
+	}
+	bytes := min(totalBytes(ops), p.owed)
+	p.owed -= bytes
+	x.wait.Extend(bytes, now)
+}
+
+func totalBytes(ops [][]byte) (n int) {
+	for _, b := range ops {
+		n += len(b)
+	}
+	return n
 }
 
 // endPull ends a pull and notifies the neighbours of what it delivered. If that is not what was claimed, either the
@@ -149,9 +178,9 @@ func (x *pull) prolong(size int, now, limit time.Duration) {
 func (s *spaceSync) endPull(p *partner) {
 	x := p.pull
 	if p.pull = nil; s.turnHolder == p {
-		s.turnHolder = nil
+		s.turnHolder = s.findSupplier()
 	}
-	if p.suspect = !s.satisfied(&x.claim) || x.received == 0 && (p.suspect || s.now >= x.deadline); p.suspect {
+	if p.suspect = !s.satisfied(&x.claim) || x.received == 0 && (p.suspect || s.now >= x.deadline()); p.suspect {
 		p.sketch = nil
 	}
 	if x.received == 0 {
@@ -172,9 +201,19 @@ func (s *spaceSync) endPull(p *partner) {
 	}
 }
 
+// findSupplier returns a partner whose pull has lost the turn but delivers, or nil.
+func (s *spaceSync) findSupplier() *partner {
+	for _, p := range s.partners {
+		if p.pull != nil && p.pull.received > 0 && s.now < p.pull.deadline() && !s.gone(p) {
+			return p
+		}
+	}
+	return nil
+}
+
 // reportPull sends the frontier after a pull, unless the partner has advertised the same operations.
 func (s *spaceSync) reportPull(p *partner, x *pull) {
-	if p.digest != s.log.HeadsDigest() {
+	if p.digest != s.log.HeadsDigest() && !s.keepsLagging(p) {
 		s.sendFrontier(p, x.first)
 	}
 }

@@ -22,17 +22,27 @@ type claim struct {
 }
 
 // onFrontier compares a neighbour's frontier with ours. If the neighbour has less than we had a full period ago, it is
-// sent our frontier.
+// sent our frontier, unless the uplink has no room for its pull anyway.
 func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
+	p.lags++
+	if f.Count >= uint32(s.counts[1]) {
+		p.lags = 0
+	}
 	if f.Digest == s.log.HeadsDigest() {
 		p.agreedCount = s.log.Count()
-	} else if f.Count < uint32(s.counts[1]) {
+	} else if p.lags > 0 && !s.g.overlay.Uplink().IsCongested(s.now) && !s.keepsLagging(p) {
 		s.sendFrontier(p, nil)
 	}
 	if !s.satisfied(f) {
 		s.addClaim(p, f)
 	}
-	p.receivedFrontier, p.digest = true, f.Digest
+	p.receivedFrontier, p.digest, p.advertisedCount = true, f.Digest, f.Count
+}
+
+// keepsLagging reports whether a partner stays behind although it has recently been sent our frontier. It then hears it only in
+// turn, since the frontiers of all its neighbours would take much of a slow downlink.
+func (s *spaceSync) keepsLagging(p *partner) bool {
+	return p.lags > frontierRepeats && s.periods < p.sentPeriod+catchUpPeriods
 }
 
 // addClaim records a claim. A later claim replaces the peer's unsatisfied one, keeping its place in the queue, but only
@@ -116,7 +126,7 @@ func (s *spaceSync) rank(p *partner) time.Duration {
 	if p.suspect {
 		return p.claim.at + 2*syncTimeout
 	}
-	isUnanswered := s.turnHolder != nil && s.now >= s.turnHolder.pull.deadline
+	isUnanswered := s.turnHolder != nil && s.now >= s.turnHolder.pull.deadline()
 	if isUnanswered && p.claimedAt <= s.turnHolder.pull.since {
 		return p.claim.at + syncTimeout
 	}
@@ -125,5 +135,5 @@ func (s *spaceSync) rank(p *partner) time.Duration {
 
 // busy reports whether a pull has the turn.
 func (s *spaceSync) busy() bool {
-	return s.turnHolder != nil && s.now < s.turnHolder.pull.deadline && !s.gone(s.turnHolder)
+	return s.turnHolder != nil && s.now < s.turnHolder.pull.deadline() && !s.gone(s.turnHolder)
 }

@@ -5,20 +5,11 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
-	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
-	"github.com/lifegraph-os/lgos-sim/node/op"
-	"github.com/lifegraph-os/lgos-sim/node/overlay"
-	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-const (
-	packsPerResume    = 4                  // frames of operations sent before the requester must send Resume
-	maxPullsPerWindow = limits.PullsServed // pulls served to one neighbour per syncTimeout
-
-	slowStartBytes = 768 // operation bytes in the first frame in slow start; each later frame may be a quarter larger
-)
+const maxPullsPerWindow = limits.PullsServed // pulls served to one neighbour per syncTimeout
 
 // pullServer serves the pulls on one link, one at a time.
 type pullServer struct {
@@ -38,8 +29,11 @@ type pullSession struct {
 	need      int // total cells requested
 	search    *setdiff.Search
 	remaining []uint32 // entries in ascending order, so parents come first
-	packs     int      // packs that may be sent before the next Resume
 	packLimit int      // bytes of operations in the next pack
+
+	isTurnedAway bool // before the difference was known
+	isSending    bool // the requester waits for the remaining entries
+	unanswered   int  // packs that no Resume has answered
 }
 
 // onPull starts a session, replacing any other, and tries the first tier (heads).
@@ -55,6 +49,11 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 	}
 	if p.pullsServed++; p.pullsServed > maxPullsPerWindow {
 		s.finish(p, wire.Refused)
+		return
+	}
+	if s.wasJustTurnedAway(p) { // finding the difference would take the link's time too
+		x.isTurnedAway = true
+		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 		return
 	}
 	if lacks, ok := s.log.Beyond(f.Heads, f.Count); ok {
@@ -134,71 +133,6 @@ func (s *spaceSync) onFingerprints(p *partner, f *wire.Fingerprints) {
 		s.askRanges(p)
 	default:
 		s.finish(p, wire.Refused)
-	}
-}
-
-// startSending starts to send the entries that the requester lacks, which must be sorted.
-func (s *spaceSync) startSending(p *partner, lacks []uint32) {
-	x := p.server
-	x.decoder, x.search, x.packs = nil, nil, packsPerResume
-	x.remaining = slices.DeleteFunc(lacks, func(i uint32) bool { return i >= x.upto })
-	if !feature.Upgrades.InProtocol(p.link.Version) { // it would refuse these, and pull them again and again
-		x.remaining = slices.DeleteFunc(x.remaining, func(i uint32) bool { return !s.log.BeforeUpgrade(i) })
-	}
-	s.sendPacks(p)
-}
-
-func (s *spaceSync) onResume(p *partner, f *wire.Resume) {
-	if x := s.serving(p, f.Session); x != nil && len(x.remaining) > 0 {
-		x.packs = packsPerResume
-		s.sendPacks(p)
-	}
-}
-
-// Drained resumes sending on a link that has regained credit.
-func (r *Reconciler) Drained(l *overlay.Link, now time.Duration, out *step.Effects) {
-	r.now, r.out = now, out
-	for _, space := range l.Shared {
-		s, p := r.shared(l, space)
-		if s == nil {
-			continue
-		}
-		if s.sendWanted(p); p.server != nil && p.server.pullSession != nil && p.server.packs > 0 {
-			s.sendPacks(p)
-		}
-	}
-}
-
-// sendPacks sends packs as far as the link's credit allows. No peer gets more than one copy of the log per rate-limit
-// window. An honest peer needs more only if it lost what it was sent; it is then told that there is more, receives
-// nothing, and turns to another neighbour.
-func (s *spaceSync) sendPacks(p *partner) {
-	x := p.server
-	for p.renewWindow(s.now); len(x.remaining) > 0 && x.packs > 0 && p.opsServed < s.log.Count() && p.link.Roomy(); x.packLimit = min(x.packLimit+x.packLimit/4, packBytes) {
-		if x.packLimit >= pushBytes { // all smaller frames together are less than one pack
-			x.packs--
-		}
-		var ops []*op.Operation
-		size := 0
-		for _, i := range x.remaining[:min(len(x.remaining), packOps, s.log.Count()-p.opsServed)] {
-			if size += len(s.log.Op(i).Bytes); size > x.packLimit && len(ops) > 0 {
-				break
-			}
-			ops = append(ops, s.log.Op(i))
-		}
-		x.remaining, x.active = x.remaining[len(ops):], s.now
-		p.opsServed += len(ops)
-		b := ops[0].Bytes
-		if len(ops) > 1 {
-			b = s.g.journal.Pack(ops, s.out)
-		}
-		s.send(p, &wire.Push{Space: s.log.ID, Ops: [][]byte{b}})
-	}
-	if len(x.remaining) == 0 {
-		s.finish(p, wire.Done)
-	} else if x.packs == 0 || p.opsServed >= s.log.Count() {
-		x.packs = 0
-		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 	}
 }
 

@@ -19,6 +19,10 @@ import (
 const (
 	idlePeriods  = limits.IdlePeriods // between comparisons with a neighbour that has the same operations
 	sweepPeriods = 8                  // the state of a closed link is dropped within this many periods
+
+	// A neighbour that stays behind is sent the same frontier a few times, and then more rarely. Its link may be slow.
+	frontierRepeats = 3
+	catchUpPeriods  = 4
 )
 
 // Reconciler fetches the operations that broadcast did not deliver, on a node of release 3 (VM-6, VM-7, I11).
@@ -57,10 +61,13 @@ type spaceSync struct {
 type partner struct {
 	*peerRecord
 	link             *overlay.Link
-	sentPeriod       int  // the period in which it was last sent our frontier
-	sentCount        int  // the count in that frontier
-	receivedFrontier bool // it has sent its own frontier
-	agreedCount      int  // the count at which both ends last had the same operations
+	sentPeriod       int    // the period in which it was last sent our frontier
+	sentCount        int    // the count in that frontier
+	repeats          int    // how often it has been sent that count before
+	lags             int    // how many of its frontiers in a row had less than this node a period before
+	advertisedCount  uint32 // in its last frontier
+	receivedFrontier bool   // it has sent its own frontier
+	agreedCount      int    // the count at which both ends last had the same operations
 
 	digest    [16]byte      // of the heads in its last frontier
 	claimedAt time.Duration // when it last made or renewed a claim
@@ -68,6 +75,7 @@ type partner struct {
 	claim  *claim
 	pull   *pull
 	pulls  uint32
+	owed   int             // bytes that its last pull may still bring, even after it has ended
 	sketch *setdiff.Sketch // under the salt that we chose for this partner
 	server *pullServer
 	wanted []*journal.Entry // requested by id, and waiting for send credit
@@ -152,12 +160,20 @@ func (s *spaceSync) nextPartner() (next *partner) {
 		p, pause := s.partner(l), 1
 		if p.agreedCount == s.log.Count() && p.sentCount == p.agreedCount {
 			pause = idlePeriods
+		} else if p.isCatchingUp(s.log.Count()) && !s.g.overlay.Pinned(l) {
+			pause = catchUpPeriods
 		}
 		if p.sentPeriod+pause <= s.periods && (next == nil || p.sentPeriod < next.sentPeriod) {
 			next = p
 		}
 	}
 	return next
+}
+
+// isCatchingUp reports whether a partner has said that it has less than this node, and has been told often enough.
+func (p *partner) isCatchingUp(count int) bool {
+	isTold := p.sentCount == count && p.repeats >= frontierRepeats
+	return p.receivedFrontier && int(p.advertisedCount) < count && (isTold || p.lags > frontierRepeats)
 }
 
 // sweep drops the state of removed spaces, closed links, parents that are no longer missing, and abandoned sessions.
@@ -169,7 +185,7 @@ func (r *Reconciler) sweep() {
 		s.dropRecords()
 		maps.DeleteFunc(s.missingParents, func(id op.ID, _ missingParent) bool { _, missing := s.log.Owing(id); return !missing })
 		for _, p := range s.partners {
-			if p.pull != nil && r.now >= p.pull.deadline+maxSyncDuration {
+			if p.pull != nil && r.now >= p.pull.deadline()+maxSyncDuration {
 				s.endPull(p)
 			}
 			if x := p.server; x != nil && x.pullSession != nil && r.now >= x.active+2*maxSyncDuration {
@@ -203,6 +219,10 @@ func (s *spaceSync) sendFrontier(p *partner, pulled wire.IDs) {
 		return
 	}
 	n := s.log.Count()
+	p.repeats++
+	if p.sentCount != n {
+		p.repeats = 0
+	}
 	if p.sentPeriod, p.sentCount = s.periods, n; p.link.Version < wire.V3 {
 		s.g.sendHeads(p.link, s.log, s.out)
 		return

@@ -2,10 +2,12 @@ package gossip
 
 import (
 	"bytes"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -40,25 +42,57 @@ func (b *Broadcast) Carried(l *overlay.Link, space op.SpaceID, ops [][]byte) {
 	}
 }
 
-// referToCarried turns the queued copies of the carried operations into references.
+// referToCarried sends references in place of the queued copies of the carried operations. They need no credit of their own, since
+// each follows a frame that had it.
 func (b *Broadcast) referToCarried() {
-	for _, c := range b.carried {
-		for _, queue := range &c.peer.queues {
-			for i := range queue {
-				if bytes.Equal(queue[i].op.Bytes, c.raw) {
-					queue[i].byReference = true
-				}
+	for len(b.carried) > 0 {
+		p, f := b.carried[0].peer, &b.gossip
+		f.Ops = f.Ops[:0]
+		b.carried = slices.DeleteFunc(b.carried, func(c carriedOp) bool {
+			if c.peer != p || len(f.Ops) == pushOps {
+				return false
 			}
+			if x, isQueued := b.takeCarried(c); isQueued {
+				f.Ops = append(f.Ops, wire.Payload{Hops: x.hops, Op: x.op.ID[:]})
+			}
+			return true
+		})
+		if len(f.Ops) > 0 {
+			f.Space = p.topic.Space
+			p.topic.Send(p, f)
+			moveBehindCopy(b.out)
 		}
 	}
-	b.carried = nil
 }
 
-func (x queuedOp) payload() wire.Payload {
-	if x.byReference {
-		return wire.Payload{Hops: x.hops, Op: x.op.ID[:]}
+// takeCarried removes a carried operation from its peer's outbox, and reports whether it was there.
+func (b *Broadcast) takeCarried(c carriedOp) (x queuedOp, isQueued bool) {
+	p := c.peer
+	for k, queue := range &p.queues {
+		if i := slices.IndexFunc(queue, func(x queuedOp) bool { return bytes.Equal(x.op.Bytes, c.raw) }); i >= 0 {
+			x = queue[i]
+			p.queues[k], p.bytes = slices.Delete(queue, i, i+1), p.bytes-len(c.raw)
+			return x, true
+		}
 	}
-	return wire.Payload{Hops: x.hops, Op: x.op.Bytes}
+	if b.isCongested() {
+		return b.takeAnnounced(c)
+	}
+	return x, false
+}
+
+// moveBehindCopy moves the frame that was sent last to just behind the previous one on its connection. A reference would otherwise
+// leave the uplink after the copies for all other links, and its receiver would pass the operation on no sooner.
+func moveBehindCopy(out *step.Effects) {
+	last := len(out.List) - 1
+	reference := out.List[last].(*step.Send)
+	for i := last - 1; i >= 0; i-- {
+		if previous, is := out.List[i].(*step.Send); is && previous.Conn == reference.Conn {
+			copy(out.List[i+2:], out.List[i+1:last])
+			out.List[i+1] = reference
+			return
+		}
+	}
 }
 
 // onReference handles a reference as a copy or, if the journal has not kept the operation, as an announcement.

@@ -1,0 +1,139 @@
+package gossip
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// A supplier follows each pack but the last with More, which the requester answers with Resume. Those answers fit the link's
+// window, and the size of a pack, to the slower of the two ends. A More without a pack sends the requester to another neighbour.
+
+const (
+	slowStartBytes = 768 // operation bytes in the first frame in slow start; each later frame may be a quarter larger
+
+	// A supplier with a congested uplink serves one peer, and turns the others away. One that keeps coming back for the same
+	// operation has no other source, so it is served for a while.
+	turnAwayPeriod = 3 * syncTimeout
+	servicePeriod  = 2 * syncTimeout
+)
+
+// startSending starts to send the entries that the requester lacks, which must be sorted.
+func (s *spaceSync) startSending(p *partner, lacks []uint32) {
+	x := p.server
+	x.decoder, x.search = nil, nil
+	x.remaining = slices.DeleteFunc(lacks, func(i uint32) bool { return i >= x.upto })
+	if !feature.Upgrades.InProtocol(p.link.Version) { // it would refuse these, and pull them again and again
+		x.remaining = slices.DeleteFunc(x.remaining, func(i uint32) bool { return !s.log.BeforeUpgrade(i) })
+	}
+	x.isSending = true
+	s.sendPacks(p)
+}
+
+func (s *spaceSync) onResume(p *partner, f *wire.Resume) {
+	p.link.Upload().Answer(packKey(f.Session), s.now)
+	switch x := s.serving(p, f.Session); {
+	case x == nil:
+	case x.isTurnedAway: // the requester has taken another response for a pack
+		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
+	case len(x.remaining) > 0:
+		x.unanswered = max(x.unanswered-1, 0)
+		x.isSending = true
+		s.sendPacks(p)
+	}
+}
+
+func packKey(session wire.Session) flow.Key {
+	return flow.Key{Kind: flow.Pack, ID: uint64(session.Number)<<8 | uint64(session.Space[0])}
+}
+
+// Drained resumes sending on a link that has regained credit.
+func (r *Reconciler) Drained(l *overlay.Link, now time.Duration, out *step.Effects) {
+	r.now, r.out = now, out
+	for _, space := range l.Shared {
+		s, p := r.shared(l, space)
+		if s == nil {
+			continue
+		}
+		if s.sendWanted(p); p.server != nil && p.server.pullSession != nil && p.server.isSending {
+			s.sendPacks(p)
+		}
+	}
+}
+
+// sendPacks sends packs as far as the link's credit and window allow. No peer gets more than one copy of the log per rate-limit
+// window. An honest peer needs more only if it lost what it was sent; it then turns to another neighbour.
+func (s *spaceSync) sendPacks(p *partner) {
+	x := p.server
+	p.renewWindow(s.now)
+	isTurnedAway := len(x.remaining) > 0 && s.turnsAway(p)
+	mayHaveMore := func() bool { return !isTurnedAway && p.opsServed < s.log.Count() }
+	for len(x.remaining) > 0 && mayHaveMore() && p.link.Roomy() && (x.unanswered == 0 || p.link.Upload().HasRoom(s.now)) {
+		s.sendPack(p)
+	}
+	switch {
+	case len(x.remaining) == 0:
+		s.finish(p, wire.Done)
+	case !mayHaveMore() && x.unanswered == 0:
+		x.isSending = false
+		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
+	}
+}
+
+// sendPack sends the next entries in one frame.
+func (s *spaceSync) sendPack(p *partner) {
+	x, path := p.server, p.link.Upload()
+	var ops []*op.Operation
+	size, most := 0, min(x.packLimit, path.FrameBytes(s.now))
+	for _, i := range x.remaining[:min(len(x.remaining), packOps, s.log.Count()-p.opsServed)] {
+		if size += len(s.log.Op(i).Bytes); size > most && len(ops) > 0 {
+			break
+		}
+		ops = append(ops, s.log.Op(i))
+	}
+	x.remaining, x.active = x.remaining[len(ops):], s.now
+	x.packLimit = min(x.packLimit+x.packLimit/4, packBytes)
+	p.opsServed += len(ops)
+	b := ops[0].Bytes
+	if len(ops) > 1 {
+		b = s.g.journal.Pack(ops, s.out)
+	}
+	pack := &wire.Push{Space: s.log.ID, Ops: [][]byte{b}}
+	if len(x.remaining) == 0 {
+		s.g.overlay.SendData(p.link, pack, len(b), s.out)
+		return
+	}
+	s.send(p, pack)
+	x.unanswered++
+	path.Send(packKey(x.Session), len(b), s.now)
+	s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
+}
+
+// wasJustTurnedAway reports whether a requester would be turned away again, whatever it lacks.
+func (s *spaceSync) wasJustTurnedAway(p *partner) bool {
+	return p.turnedAwayAt != 0 && s.now < p.turnedAwayAt+turnAwayPeriod && p.link.Upload().IsCrowded(s.now)
+}
+
+// turnsAway reports whether a requester must get its operations from those that this node's uplink is busy with.
+func (s *spaceSync) turnsAway(p *partner) bool {
+	if !p.link.Upload().IsCrowded(s.now) {
+		return false
+	}
+	first := p.server.remaining[0]
+	switch {
+	case s.now < p.servedUntil:
+		return false
+	case p.turnedAwayAt == 0 || first != p.firstLacked:
+		p.turnedAwayAt, p.firstLacked = s.now, first
+	case s.now >= p.turnedAwayAt+turnAwayPeriod:
+		p.turnedAwayAt, p.servedUntil = 0, s.now+servicePeriod
+		return false
+	}
+	return true
+}

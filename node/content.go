@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -58,6 +59,22 @@ func (h contentHost) LinkVersion(peer step.Addr, log *journal.Log) uint8 {
 		}
 	}
 	return 0
+}
+
+func (h contentHost) Download(peer step.Addr) *flow.Path {
+	if l := h.n.overlay.LinkTo(peer); l != nil && l.Version != 0 {
+		return l.Download()
+	}
+	return nil
+}
+
+func (h contentHost) Uplink() *flow.Access   { return h.n.overlay.Uplink() }
+func (h contentHost) Downlink() *flow.Access { return h.n.overlay.Downlink() }
+
+func (h contentHost) ProbeUplink(log *journal.Log) {
+	for _, l := range h.n.overlay.Neighbours(log.ID) {
+		h.n.overlay.Probe(l, h.n.out)
+	}
 }
 
 func (h contentHost) ContentNeighbours(log *journal.Log) (peers []step.Addr) {

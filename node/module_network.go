@@ -31,10 +31,19 @@ func (h host) Connect(peer step.Addr) { h.n.reachDirect(peer) }
 func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel step.Channel, body []byte) bool {
 	n := h.n
 	l := n.reachDirect(peer)
-	if l == nil || l.Version < wire.V4 || !l.Open(log.ID) || !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
+	if l == nil || l.Version < wire.V4 || !l.Open(log.ID) {
 		return false
 	}
-	n.overlay.Send(l, channel, &wire.Direct{Space: log.ID, Topic: []byte(topic), Body: body}, n.out)
+	isChunk := topic == content.Topic && len(body) >= minChunkFrame
+	if isChunk && l.Upload().IsBackedUp(n.now.Mono) || !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
+		return false
+	}
+	f := &wire.Direct{Space: log.ID, Topic: []byte(topic), Body: body}
+	if isChunk {
+		n.overlay.SendData(l, f, len(body), n.out)
+	} else {
+		n.overlay.Send(l, channel, f, n.out)
+	}
 	return true
 }
 
@@ -76,7 +85,7 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 		return
 	}
 	if topic == content.Topic {
-		n.content.OnFrame(l.Peer, log, f.Body)
+		n.content.OnFrame(l.Peer, l.Download(), log, f.Body)
 		return
 	}
 	if topic == voting.Topic && feature.Checkpoints.InProtocol(n.cfg.Kernel.Max) {
@@ -93,3 +102,7 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 		handle(log, f.Body)
 	}
 }
+
+// minChunkFrame is the size from which a frame of the content store waits for a slow uplink. Chunks for many peers would otherwise
+// delay the node's own requests beyond every timeout.
+const minChunkFrame = 2 << 10

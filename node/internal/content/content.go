@@ -8,7 +8,7 @@
 // device signs (replication.go), and when to release it from a notice, which a user who may delete it signs (notice.go).
 // Holders replace each other's lost copies (repair.go).
 //
-// A download has 4 chunks in flight from up to 4 holders, and verifies each. It asks again for a chunk after 2 s, and drops a holder
+// A download uses up to 4 holders, each according to its rate (chunk_requests.go). It verifies every chunk, and drops a holder
 // that sends a wrong one. The list of a piece above 8 MiB travels in parts of 16 KiB.
 package content
 
@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -63,6 +64,12 @@ type Host interface {
 	Acquaintances(*journal.Log) []step.Addr
 	// LinkVersion returns the protocol of an open link to a peer in a space, or 0 if there is none.
 	LinkVersion(step.Addr, *journal.Log) uint8
+	// Download returns the path of the link on which SendDirect would reach a peer, or nil if there is none.
+	Download(step.Addr) *flow.Path
+	Uplink() *flow.Access
+	Downlink() *flow.Access
+	// ProbeUplink measures the uplink's queue with the help of the neighbours in a space.
+	ProbeUplink(*journal.Log)
 	// SignAsDevice signs with the device key, and SignAsUser with the key of the user who is signed in.
 	SignAsDevice(message []byte) []byte
 	SignAsUser(message []byte) []byte

@@ -4,19 +4,19 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // Limits and timeouts of a download. It is idle from its start or its last new block.
 const (
-	window     = 4 // chunks that are requested and have not arrived
 	maxUsed    = 4 // sources that it uses at a time, since each needs a link
 	maxProbed  = 24
 	maxSources = 64
 
 	widenAfter   = time.Second      // when idle for this long, it probes maxProbed stores, and not maxUsed
-	chunkTimeout = 2 * time.Second  // then a chunk is requested again. When idle for this long, it seeks, and uses relays
+	chunkTimeout = 2 * time.Second  // the least silence before a chunk is overdue. When idle for this long, it seeks, and uses relays
 	stallTimeout = 10 * time.Second // when idle for this long, it fails once every source has had its turn
 )
 
@@ -35,6 +35,8 @@ type download struct {
 	progressAt time.Duration
 	seekAt     time.Duration
 
+	requestedAt time.Duration // when it last requested a chunk
+
 	resumed, retried, rejected int
 }
 
@@ -44,17 +46,14 @@ type source struct {
 	has      bool // it is a store that has answered, or a relay that has not said otherwise
 	banned   bool // it sent a wrong block
 	supplied bool
+	probe    flow.Request // the last one
 	probeAt  time.Duration
 	list     []byte // the parts of a long list that it has sent so far
 
+	relayPath *flow.Path // see pathOf
+
 	blockedSince time.Duration // when a request could first not be sent to it; 0 if the last one was
 	failedAt     time.Duration // when it last let a request time out; 0 if it has supplied a chunk since
-}
-
-type chunkRequest struct {
-	index int
-	from  *source
-	at    time.Duration
 }
 
 // downloadOf returns the download of an item, which it adds if there is none.
@@ -125,6 +124,7 @@ func (s *Store) advance(d *download) {
 	}
 	s.reviewFetches(d)
 	it.verify(s.Host.Effects())
+	d.expire(now)
 	idle := now - d.progressAt
 	d.relaying = d.relaying || d.local() || idle >= chunkTimeout
 	untried := func(x *source) bool { return d.usable(x) && x.failedAt <= d.progressAt }
@@ -133,14 +133,13 @@ func (s *Store) advance(d *download) {
 		s.end(d)
 	case it.complete():
 		s.finish(d)
-	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried):
+	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried) && !d.isAwaited():
 		for _, f := range d.fetches {
 			s.reply(d, f, nil, unavailable())
 		}
 		s.end(d)
 		s.stopKeeping(it)
 	default:
-		d.expire(now)
 		s.probe(d, idle)
 		s.requestChunks(d)
 		s.scheduleTick()
@@ -176,7 +175,8 @@ func (s *Store) probe(d *download, idle time.Duration) {
 		return
 	}
 	now, left := s.Host.Now(), maxUsed
-	if idle >= widenAfter {
+	isQueued := d.item.held > d.resumed && d.isAwaited() && s.Host.Downlink().IsSlow(now) // further sources would not help
+	if idle >= widenAfter && !isQueued {
 		left = maxProbed
 	} else if slices.ContainsFunc(d.sources, d.usable) {
 		return
@@ -186,83 +186,13 @@ func (s *Store) probe(d *download, idle time.Duration) {
 			continue
 		}
 		left--
-		if now >= x.probeAt && s.want(d, x, 0) {
-			x.probeAt = now + chunkTimeout
+		if now >= x.probeAt {
+			s.probeSource(d, x, 0)
 		}
 	}
-	if idle >= chunkTimeout && now >= d.seekAt && len(d.fetches) > 0 {
+	if idle >= chunkTimeout && now >= d.seekAt && len(d.fetches) > 0 && !d.isAwaited() {
 		d.seekAt = now + seekInterval
 		s.beginSeek(d.item)
-	}
-}
-
-// want requests a block, and reports whether it could.
-func (s *Store) want(d *download, x *source, number int) bool {
-	if x.relayed() {
-		return d.relay().Ask(x.Holder, number-1)
-	}
-	return s.Host.SendDirect(x.Addr, d.item.log, Topic, step.Reliable, frame(wantBlock, d.item.op, uint16(number)))
-}
-
-// expire forgets the requests that are settled or overdue.
-func (d *download) expire(now time.Duration) {
-	d.inFlight = slices.DeleteFunc(d.inFlight, func(q chunkRequest) bool {
-		if d.item.chunks[q.index] != nil {
-			return true
-		}
-		overdue := !d.usable(q.from) || now >= q.at+chunkTimeout
-		if overdue {
-			d.retried++
-			d.demote(q.from, now)
-		}
-		return overdue
-	})
-}
-
-// demote puts a source that has failed last.
-func (d *download) demote(x *source, now time.Duration) {
-	x.failedAt = now
-	x.blockedSince = 0
-	i := slices.Index(d.sources, x)
-	if i >= 0 {
-		d.sources = append(slices.Delete(d.sources, i, i+1), x)
-	}
-}
-
-// preferred returns the first usable sources that have not failed or, if there are none, of those that have.
-func (d *download) preferred() []*source {
-	usable := slices.DeleteFunc(slices.Clone(d.sources), func(x *source) bool { return !d.usable(x) })
-	if slices.ContainsFunc(usable, func(x *source) bool { return x.failedAt == 0 }) {
-		usable = slices.DeleteFunc(usable, func(x *source) bool { return x.failedAt != 0 })
-	}
-	return usable[:min(len(usable), maxUsed)]
-}
-
-// requestChunks spreads the missing chunks over the preferred sources that can be reached now.
-func (s *Store) requestChunks(d *download) {
-	now, chunks, sources := s.Host.Now(), d.item.chunks, d.preferred()
-	for index, turn := 0, d.item.held; index < len(chunks) && len(d.inFlight) < window && len(sources) > 0; {
-		if chunks[index] != nil || slices.ContainsFunc(d.inFlight, func(q chunkRequest) bool { return q.index == index }) {
-			index++
-			continue
-		}
-		i := turn % len(sources)
-		if sources[0].failedAt != 0 { // each must have its turn before the download fails
-			i = len(d.inFlight) % len(sources)
-		}
-		x := sources[i]
-		if s.want(d, x, index+1) {
-			d.inFlight = append(d.inFlight, chunkRequest{index, x, now})
-			x.blockedSince = 0
-			turn++
-			continue
-		}
-		sources = slices.Delete(sources, i, i+1)
-		if x.blockedSince == 0 {
-			x.blockedSince = now
-		} else if now >= x.blockedSince+chunkTimeout {
-			d.demote(x, now)
-		}
 	}
 }
 
@@ -318,7 +248,7 @@ func (s *Store) onChunk(d *download, x *source, index int, chunk []byte) {
 		x.failedAt = 0
 		d.progressAt = s.Host.Now()
 	}
-	s.advance(d)
+	s.advanceAll()
 }
 
 func (s *Store) reject(d *download, x *source) {

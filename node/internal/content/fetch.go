@@ -184,6 +184,9 @@ func (s *Store) Relayed(log *journal.Log, id op.ID, from Holder, index int, chun
 	}
 	d := it.download
 	x := d.find(from)
+	if x != nil {
+		s.pathOf(x).Answer(requestKey(id, index+1), s.Host.Now())
+	}
 	switch {
 	case x == nil:
 	case chunk == nil:

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -55,8 +57,8 @@ func decodeFields[T any](b []byte) (fields T, ok bool) {
 	return fields, err == nil && n == len(b)
 }
 
-// OnFrame takes a frame of Topic from a peer. It ignores one that is malformed.
-func (s *Store) OnFrame(peer step.Addr, log *journal.Log, body []byte) {
+// OnFrame takes a frame of Topic from a peer, over a link with the given path for downloads. It ignores one that is malformed.
+func (s *Store) OnFrame(peer step.Addr, path *flow.Path, log *journal.Log, body []byte) {
 	if !s.persistent() || len(body) < frameHeader {
 		return
 	}
@@ -69,10 +71,18 @@ func (s *Store) OnFrame(peer step.Addr, log *journal.Log, body []byte) {
 			s.onWant(peer, log, id, int(number))
 		}
 	case hereIs:
-		if it != nil && len(rest) > 2 {
-			s.onBlock(peer, it, int(binary.BigEndian.Uint16(rest)), rest[2:])
+		if len(rest) > 2 {
+			number := int(binary.BigEndian.Uint16(rest))
+			path.Answer(requestKey(id, number), s.Host.Now())
+			if it != nil {
+				s.onBlock(peer, it, number, rest[2:])
+			}
 		}
 	case lacking:
+		if path.Answer(requestKey(id, pingBlock), s.Host.Now()) {
+			return
+		}
+		path.Answer(requestKey(id, it.firstRequestedOf(peer)), s.Host.Now())
 		if it != nil && it.download != nil {
 			s.onLacking(it.download, Holder{Addr: peer})
 		}
@@ -129,8 +139,8 @@ func (s *Store) onLaterFrame(peer step.Addr, log *journal.Log, kind frameKind, i
 
 // Limits on frames that wait for their link.
 const (
-	maxOutbox        = 256
-	maxOutboxPerPeer = window * maxFetched
+	maxOutbox        = 1024
+	maxOutboxPerPeer = 2 * maxWindow // in one space
 )
 
 // outgoing is a frame that waits for a link, or for its credit.
@@ -139,26 +149,31 @@ type outgoing struct {
 	log     *journal.Log
 	topic   string
 	body    []byte
-	allowed func() bool // nil stands for true
-	at      time.Duration
+	allowed func() bool   // nil stands for true
+	until   time.Duration // then it is dropped
 }
 
 // Send sends a direct frame, or keeps trying for the time in which its receiver would ask again, as long as allowed holds.
 // It reports false if too many frames wait already.
 func (s *Store) Send(peer step.Addr, log *journal.Log, topic string, body []byte, allowed func() bool) bool {
-	if s.Host.SendDirect(peer, log, topic, step.Reliable, body) {
-		return true
-	}
+	return s.sendOrQueue(outgoing{peer, log, topic, body, allowed, s.Host.Now() + chunkTimeout})
+}
+
+// sendOrQueue sends a frame at once unless others wait for the same peer, whose answers would then seem lost.
+func (s *Store) sendOrQueue(f outgoing) bool {
 	waiting := 0
 	for _, x := range s.outbox {
-		if x.peer == peer {
+		if x.peer == f.peer && x.log == f.log {
 			waiting++
 		}
+	}
+	if waiting == 0 && s.Host.SendDirect(f.peer, f.log, f.topic, step.Reliable, f.body) {
+		return true
 	}
 	if len(s.outbox) >= maxOutbox || waiting >= maxOutboxPerPeer {
 		return false
 	}
-	s.outbox = append(s.outbox, outgoing{peer, log, topic, body, allowed, s.Host.Now()})
+	s.outbox = append(s.outbox, f)
 	s.scheduleTick()
 	return true
 }
@@ -180,19 +195,35 @@ func (s *Store) scheduleTick() {
 		s.flushOutbox()
 		s.retryEarly()
 		s.startPulls()
-		for _, d := range slices.Clone(s.downloads) {
-			s.advance(d)
-		}
+		s.advanceAll()
 		s.scheduleTick()
 	})
 }
 
+// Drained must be called when a link has regained send credit.
+func (s *Store) Drained() { s.flushOutbox() }
+
+// flushOutbox sends the waiting frames that it can, in their order for each peer.
 func (s *Store) flushOutbox() {
+	if len(s.outbox) == 0 {
+		return
+	}
+	type destination struct {
+		peer step.Addr
+		log  *journal.Log
+	}
+	blocked := map[destination]bool{}
+	var patience time.Duration
+	if s.Host.Uplink().IsCongested(s.Host.Now()) { // its receivers wait longer too
+		patience = timing.LongestWait
+	}
 	s.outbox = slices.DeleteFunc(s.outbox, func(x outgoing) bool {
-		if s.Host.Now() >= x.at+chunkTimeout || x.allowed != nil && !x.allowed() {
+		if s.Host.Now() >= x.until+patience || x.allowed != nil && !x.allowed() {
 			return true
 		}
-		return s.Host.SendDirect(x.peer, x.log, x.topic, step.Reliable, x.body)
+		to := destination{x.peer, x.log}
+		blocked[to] = blocked[to] || !s.Host.SendDirect(x.peer, x.log, x.topic, step.Reliable, x.body)
+		return !blocked[to]
 	})
 }
 
@@ -203,8 +234,13 @@ func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
 		s.send(peer, log, frame(lacking, id))
 		return
 	}
-	it.heardFrom(peer, s.Host.Now())
-	s.send(peer, log, frame(hereIs, id, uint16(number), it.block(number)))
+	now, block := s.Host.Now(), it.block(number)
+	it.heardFrom(peer, now)
+	if number > 0 {
+		it.onChunkSent(peer, len(block), now)
+	}
+	isWanted := func() bool { return s.servesTo(peer, it) && s.Host.LinkVersion(peer, log) != 0 }
+	s.sendOrQueue(outgoing{peer, log, Topic, frame(hereIs, id, uint16(number), block), isWanted, now + timing.LongestSilence})
 }
 
 // serves reports whether the node gives an item's blocks to others.

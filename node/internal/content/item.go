@@ -42,6 +42,7 @@ type item struct {
 	offerers     []step.Addr // they wait for a receipt
 	confirmed    []step.Addr // on a beacon: the beacons that gave a receipt since their links opened
 	asked        []askedPeer
+	upload       upload
 	turn         int // among the neighbours
 	rounds       int // of offers since the last progress
 	offerAt      time.Duration

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -102,14 +104,11 @@ func (s *Store) spread(it *item) {
 		return
 	}
 	peers, pending := s.recipients(it)
+	peers = s.narrow(it, peers)
 	uninformed := s.noticeRecipients(it)
 	if !pending && len(uninformed) == 0 {
 		it.rounds = 0
 		return
-	}
-	body := frame(pleaseKeep, it.op, it.Claim)
-	if s.lacksPartners(it) {
-		body = s.renewalOf(it)
 	}
 	sent := len(peers)+len(uninformed) == 0
 	for _, peer := range uninformed {
@@ -118,16 +117,25 @@ func (s *Store) spread(it *item) {
 		}
 	}
 	for _, peer := range peers {
-		if s.send(peer, it.log, body) {
+		if s.send(peer, it.log, s.offerTo(peer, it)) {
 			sent = true
 		}
 	}
 	delay := min(timing.Retry<<min(it.rounds/4, 8), maxOfferDelay)
-	if sent {
+	if sent && !s.hasSoleRecipient(it) {
 		it.rounds++
 	}
 	it.offerAt = now + delay
 	s.wakeIn(delay)
+}
+
+// offerTo returns the frame that offers an item to a peer. Without beacons, only a roster can tell it of other sources.
+func (s *Store) offerTo(peer step.Addr, it *item) []byte {
+	hasOtherSource := it.upload.peer != 0 && len(it.Holders) > 0 && len(s.Host.Placements(it.log)) == 0
+	if s.lacksPartners(it) || hasOtherSource && feature.FileRepair.InProtocol(s.Host.LinkVersion(peer, it.log)) {
+		return s.renewalOf(it)
+	}
+	return frame(pleaseKeep, it.op, it.Claim)
 }
 
 // recipients returns the hosts to which an item's claim goes now. pending is false if it needs to go nowhere.
@@ -222,6 +230,9 @@ func (s *Store) onReceipt(peer step.Addr, it *item) {
 		it.confirmed = addPeer(retain(it.confirmed, beacons), peer)
 	}
 	if it.Pins&own != 0 && !slices.Contains(it.Holders, peer) {
+		if s.hasSoleRecipient(it) {
+			it.offerAt = s.Host.Now()
+		}
 		it.Holders = addPeer(retain(it.Holders, beacons), peer)
 		it.dirty = true
 	}
@@ -237,6 +248,9 @@ func retain(set, beacons []step.Addr) []step.Addr {
 // onDeclined makes way for another neighbour in the next round.
 func (s *Store) onDeclined(peer step.Addr, it *item) {
 	it.asked = slices.DeleteFunc(it.asked, func(x askedPeer) bool { return x.addr == peer })
+	if peer == it.upload.peer {
+		it.upload.wait = flow.Stream{}
+	}
 	if slices.Contains(it.renewals.pending, peer) {
 		s.dropHolder(it, peer)
 	}
@@ -319,6 +333,11 @@ func (s *Store) onClaim(peer step.Addr, log *journal.Log, id op.ID, x offer) {
 	d := s.downloadOf(it)
 	d.keeping = true
 	s.addStore(d, peer)
+	if c.size() > maxSharedUpload {
+		for _, other := range slices.Concat(s.beacons(log), x.Roster.Partners[:]) {
+			s.addStore(d, other)
+		}
+	}
 	s.startPulls()
 	s.scheduleTick()
 }

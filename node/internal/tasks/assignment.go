@@ -222,7 +222,7 @@ func (ts *Tasks) enqueue(a *assignment) {
 func (ts *Tasks) loadInput(a *assignment) {
 	switch d := a.input; {
 	case !d.ended():
-		d.pull(func(offset uint32) { ts.reply(a, message{Type: msgWantInput, Offset: offset}) })
+		ts.pull(d, a.conn, a.id, func(offset uint32) { ts.reply(a, message{Type: msgWantInput, Offset: offset}) })
 	case ts.intact(d):
 		a.states, a.input = [][]byte{d.data}, nil
 	default:

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -31,6 +32,7 @@ type attempt struct {
 	download *download // of the output, or of the state that a dispute needs
 
 	confirmBy time.Duration // when it is replaced unless its worker has shown a sign of life; 0 if it is not
+	request   flow.Request  // the assignment, if it awaits that sign on a link
 
 	late *lateness // nil unless it is in requesterState.late
 
@@ -132,6 +134,7 @@ func (ts *Tasks) connect(a *attempt) {
 			a.confirmBy = 0
 		} else if a.conn == 0 && a.confirmBy != 0 {
 			ts.expectConfirmation(a)
+			a.request = l.Upload().Send(attemptKey(a.id), len(a.question.Data), ts.now.Mono)
 		}
 		a.conn = l.Conn
 		ts.tell(a, a.question)
@@ -224,6 +227,7 @@ func (ts *Tasks) fromWorker(a *attempt, m *message) {
 	}
 	a.worker.silent = false
 	a.confirmBy = 0
+	ts.markPresent(a.worker.terms.Addr)
 	switch asked := a.question.Type; {
 	case m.Type == msgDecline:
 		if a.worker.retryAt = ts.now.Mono + timing.TaskDeclined; m.Reason == declineBusy {
@@ -281,7 +285,7 @@ func (ts *Tasks) startDownload(a *attempt, h hash, size uint32, inlined []byte) 
 func (ts *Tasks) continueDownload(a *attempt) {
 	switch d := a.download; {
 	case !d.ended():
-		d.pull(func(offset uint32) {
+		ts.pull(d, a.conn, a.id, func(offset uint32) {
 			ts.tell(a, &message{Type: msgWantOutput, ID: a.id, Hash: d.hash, Offset: offset})
 		})
 	case !ts.intact(d):

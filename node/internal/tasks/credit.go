@@ -23,14 +23,15 @@ type heldMessage struct {
 
 // hold takes a message that needs credit, until the end of the step at least. It reports whether it did.
 func (ts *Tasks) hold(h heldMessage) bool {
-	if len(h.message.Data) <= maxUnheldData {
-		return false
-	}
 	count := 0
 	for _, other := range ts.held {
 		if other.attempt == h.attempt && other.assignment == h.assignment {
 			count++
 		}
+	}
+	staysInOrder := count > 0 && len(h.message.Data) > 0 // a short last chunk must not overtake the others
+	if len(h.message.Data) <= maxUnheldData && !staysInOrder {
+		return false
 	}
 	if count < maxHeld {
 		ts.held = append(ts.held, h)

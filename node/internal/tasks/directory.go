@@ -37,6 +37,7 @@ type worker struct {
 	load    int           // unanswered attempts
 	retryAt time.Duration // it is not drawn before this time
 	silent  bool          // its last attempt expired
+	absence *absence      // nil unless it has been out of reach, and shown no life since
 	passOf  op.Key        // the user who signed pass
 	pass    []byte
 }
@@ -79,6 +80,7 @@ func (ts *Tasks) onTerms(s *space, e *journal.Entry) {
 		old.owner.devices, s.validators = without(old.owner.devices, old), without(s.validators, old)
 		if old.owner == w.owner && old.terms.Addr == w.terms.Addr { // keep its load and its back-off
 			old.op, old.terms, w = w.op, w.terms, old
+			ts.markPresent(w.terms.Addr)
 		}
 	}
 	s.byDevice[e.Op.Device] = w
@@ -116,6 +118,9 @@ func (ts *Tasks) eligibleDevice(t *task, o *owner) *worker {
 			eligible = append(eligible, w)
 		}
 	}
+	if slices.ContainsFunc(eligible, (*worker).isPresent) {
+		eligible = slices.DeleteFunc(eligible, func(w *worker) bool { return !w.isPresent() })
+	}
 	return ts.pick(eligible)
 }
 
@@ -136,11 +141,17 @@ func (ts *Tasks) drawWorker(t *task) *worker {
 	return w
 }
 
-// drawUntried draws among the users who have not failed a task.
+// drawUntried draws among the users who have not failed a task, and among absent ones only if no other is eligible.
 func (ts *Tasks) drawUntried(t *task) *worker {
 	owners := t.space.owners
 	if len(t.tried) > 0 {
 		owners = slices.DeleteFunc(slices.Clone(owners), func(o *owner) bool { return slices.Contains(t.tried, o) })
+	}
+	if len(ts.absent) > 0 {
+		present := slices.DeleteFunc(slices.Clone(owners), func(o *owner) bool { return !slices.ContainsFunc(o.devices, (*worker).isPresent) })
+		if w := ts.drawAmong(t, present); w != nil {
+			return w
+		}
 	}
 	return ts.drawAmong(t, owners)
 }

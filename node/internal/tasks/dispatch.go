@@ -34,6 +34,7 @@ func (ts *Tasks) dispatch() {
 		return
 	}
 	ts.canDispatch = false
+	ts.recallAbsent()
 	ts.updateOrder()
 	var exhausted []pool
 	user := ts.user()

@@ -167,6 +167,7 @@ func (ts *Tasks) Frame(l *overlay.Link, f *wire.Task) bool {
 		return false
 	}
 	ts.dirty = true
+	ts.measure(l, &m)
 	switch m.Type {
 	case msgAssign:
 		ts.onAssign(ts.spaceOf(log), l, &m)

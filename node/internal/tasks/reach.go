@@ -18,8 +18,8 @@ const maxReplaced = 256
 // outOfReach reports whether an attempt's worker has shown no sign of life in time, while another could take its place.
 func (ts *Tasks) outOfReach(a *attempt) bool {
 	t := a.task
-	return a.confirmBy != 0 && ts.now.Mono >= a.confirmBy && !t.slowLinks && slices.Contains(t.attempts, a) &&
-		ts.drawUntried(t) != nil
+	isOverdue := a.confirmBy != 0 && ts.now.Mono >= a.confirmBy && a.request.IsOverdue(timing.TaskReach, ts.now.Mono)
+	return isOverdue && !t.slowLinks && slices.Contains(t.attempts, a) && ts.drawUntried(t) != nil
 }
 
 // expectConfirmation starts the wait for a link to a worker, or for its first message.
@@ -35,6 +35,7 @@ func (ts *Tasks) confirm(a *assignment, l *overlay.Link) {
 // replace ends an attempt whose worker is out of reach.
 func (ts *Tasks) replace(a *attempt) {
 	ts.fail(a, false)
+	ts.markAbsent(a.worker)
 	ts.replaced = append(ts.replaced, a)
 	if len(ts.replaced) > maxReplaced {
 		ts.replaced = slices.Delete(ts.replaced, 0, 1)
@@ -45,6 +46,7 @@ func (ts *Tasks) replace(a *attempt) {
 // replaced worker to be alive, the network is merely slow. The task then gives each worker its whole lease, or it might
 // replace one after the other and never finish.
 func (ts *Tasks) onLateSign(peer step.Addr, id uint64) {
+	ts.markPresent(peer)
 	for _, a := range ts.replaced {
 		if a.worker.terms.Addr == peer && (id == 0 || id == a.id) {
 			a.task.slowLinks = true

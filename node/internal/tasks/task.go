@@ -59,6 +59,7 @@ type requesterState struct {
 	awaited     []*attempt // an answer is due
 	late        []*attempt // their leases have ended, but their results would still count
 	replaced    []*attempt // the latest whose workers were out of reach
+	absent      []*worker  // those that have an absence
 	busyWorkers int
 	unpublished []*unpublished
 	store

@@ -3,7 +3,9 @@ package tasks
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -70,12 +72,30 @@ func (ts *Tasks) intact(d *download) bool {
 // rewind forgets the requests that a lost link may have swallowed.
 func (d *download) rewind() { d.requested = 0 }
 
-// pull fills the window with requests.
-func (d *download) pull(request func(offset uint32)) {
-	arrived := uint32(len(d.data))
+// attemptKey identifies an attempt's assignment on the path to its worker, and its chunks on the path from their sender.
+func attemptKey(id uint64) flow.Key { return flow.Key{Kind: flow.Task, ID: id} }
+
+// pull fills the window of an attempt's download with requests. On a link that has been found slow, that may be a single one.
+func (ts *Tasks) pull(d *download, conn step.Conn, id uint64, request func(offset uint32)) {
+	arrived, l, now := uint32(len(d.data)), ts.cfg.Overlay.Link(conn), ts.now.Mono
 	for d.requested = max(d.requested, arrived); d.requested < min(d.size, arrived+window); d.requested += chunkSize {
+		if l != nil {
+			path := l.Download()
+			if d.requested > arrived && path.IsLimited(now) && !path.HasSharedRoom(now) {
+				return
+			}
+			path.Send(attemptKey(id), int(min(chunkSize, d.size-d.requested)), now)
+		}
 		request(d.requested)
 	}
+}
+
+// measure reports to a link's paths what a message answers.
+func (ts *Tasks) measure(l *overlay.Link, m *message) {
+	if m.Type == msgInput || m.Type == msgOutput {
+		l.Download().Answer(attemptKey(m.ID), ts.now.Mono)
+	}
+	l.Upload().Answer(attemptKey(m.ID), ts.now.Mono)
 }
 
 // add appends a chunk, and reports whether it was the next one.

@@ -1,5 +1,4 @@
-# The download of a task's input stops on an open and empty link of 300 Mbit/s, without any fault (compute/task-download-completes).
-# The cause is not known yet.
+# compute: the short last chunk of a task's input must not overtake those that wait for send credit.
 lgos-sim-plan: 1
 seed: 1
 nodes: 6

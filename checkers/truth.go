@@ -39,6 +39,7 @@ type Gap = truth.Gap
 const (
 	NoDenialCodes   = truth.NoDenialCodes
 	SignInPanics    = truth.SignInPanics
+	FloodsSlowLinks = truth.FloodsSlowLinks
 	NoReadOnlyViews = truth.NoReadOnlyViews
 )
 

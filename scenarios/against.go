@@ -59,7 +59,7 @@ func (b *builder) mixReleases(seed sim.Seed, planned bool) error {
 		return fmt.Errorf("--against: %w", err)
 	}
 	b.mix = &mix{release: r}
-	if err := cmp.Or(b.checkRunnable(r), b.checkOpensAnySpace(r)); err != nil {
+	if err := cmp.Or(b.checkRunnable(r), b.checkOpensAnySpace(r), b.checkLinksSuit(r)); err != nil {
 		b.mix.notes = []string{err.Error()}
 		return nil
 	}
@@ -80,6 +80,16 @@ func (b *builder) mixReleases(seed sim.Seed, planned bool) error {
 func (b *builder) checkOpensAnySpace(r *release) error {
 	byVersion := func(x, y space) int { return cmp.Compare(x.charter, y.charter) }
 	return r.checkOpens(slices.MinFunc(b.layout.spaces, byVersion))
+}
+
+// checkLinksSuit returns why a release is kept out of a generated run with slow links, or nil.
+func (b *builder) checkLinksSuit(r *release) error {
+	const slowRate = 1e6
+	isSlow := func(g Group) bool { return g.Up != 0 && g.Up <= slowRate || g.Down != 0 && g.Down <= slowRate }
+	if b.scenario.About == spec.GeneratedAbout && slices.ContainsFunc(b.scenario.Groups, isSlow) && r.Has(checkers.FloodsSlowLinks) {
+		return fmt.Errorf("%s would flood the slow links of this run, and so delay other hosts", r.Name)
+	}
+	return nil
 }
 
 // closedSpace returns why the build cannot open a space that a host replicates or may fetch, or "".

@@ -32,6 +32,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		DownMax: 30 * time.Second,
 
 		Congestion: s.Network.Congestion,
+		Rates:      net.Rates,
 	}
 	m := spec.MembershipOf(s.Node)
 	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout}
@@ -62,6 +63,9 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Patience:     timing.TaskTimeout,
 		Tries:        timing.TaskTries,
 		Jobs:         jobs,
+
+		LongestSilence: timing.LongestSilence,
+		LongestWait:    timing.LongestWait,
 	}
 	b.addDeclaredLimits(t)
 	if page := spec.Page(s.Node); !b.hasCustomSeats() { // a user's wrapper need not forward sim.Pager

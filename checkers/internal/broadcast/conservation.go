@@ -65,6 +65,7 @@ type broadcast struct {
 	hops     uint64 // the most that a first delivery took
 
 	blocked   bool // a host that handled it had a link without credit
+	congested bool // or a slow uplink that had just been saturated
 	buffered  bool // some host buffered it until its causal parents arrived
 	evicted   bool // some host dropped it from a full causal buffer, and so could not forward it
 	requested bool // some host had to request it
@@ -116,6 +117,7 @@ func (c *Conservation) Sample(time.Duration, sim.View) {}
 
 // Observe implements sim.Checker.
 func (c *Conservation) Observe(e *sim.Event) {
+	c.History.Conns.Stalls.Observe(e)
 	if e = c.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
@@ -220,6 +222,16 @@ func (c *Conservation) forEachPayload(f decode.Frame, visit func(b *broadcast, h
 	}
 }
 
+// hasCopies reports whether a gossip frame has anything but references.
+func hasCopies(frame []byte) bool {
+	for raw := range decode.OpsIn(frame) {
+		if len(raw) != len(decode.Key{}) {
+			return true
+		}
+	}
+	return false
+}
+
 // findByID returns the broadcast of the operation with this id, or nil.
 func (c *Conservation) findByID(id []byte) *broadcast {
 	if len(id) != len(decode.Key{}) {
@@ -242,6 +254,7 @@ func (c *Conservation) markReached(e *sim.Event, b *broadcast, hops uint64) {
 func (c *Conservation) markActive(e *sim.Event, b *broadcast) {
 	b.last, b.overlay.lastActivity = e.Key.At, e.Key.At
 	b.blocked = b.blocked || c.senders[e.Host].blocked > 0
+	b.congested = b.congested || c.History.Conns.Stalls.WasSaturated(e.Host, e.Key.At-c.History.Truth.Node.LongestSilence)
 }
 
 // onPacket counts a received frame.
@@ -312,15 +325,19 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 	switch class {
 	case gossipClass:
 		c.props.sendCredit.Check()
-		if l.spent >= step.SendCredit { // whoever authored the operations
+		if l.spent >= step.SendCredit && hasCopies(out.Bytes) { // whoever authored the operations
 			v := report.On(e, e.Host, l.Peer).Want("under %d bytes queued", step.SendCredit).Got("%d", l.spent)
 			c.props.sendCredit.Fail(v, "host %d broadcast operations to host %d without send credit", e.Host, l.Peer)
 		}
-		c.forEachPayload(f, func(b *broadcast, _ uint64, size int, _ bool) {
+		c.forEachPayload(f, func(b *broadcast, _ uint64, size int, isReference bool) {
 			b.sent++
 			c.markSent(e, l, b)
 			c.markActive(e, b)
-			c.checkPriority(e, l, b, size)
+			if isReference { // the request that carried the operation has decided its place
+				c.Checked++
+			} else {
+				c.checkPriority(e, l, b, size)
+			}
 		})
 	case graftClass, pruneClass:
 		if g := c.overlayOf(decode.ToKey(space)); g != nil {

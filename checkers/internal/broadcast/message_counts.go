@@ -16,6 +16,7 @@ const (
 	skipDisturbed  = "fault, loss or overlay change"
 	skipNoTree     = "no spanning tree"
 	skipNoCredit   = "no send credit"
+	skipCongested  = "a slow uplink was saturated"
 	skipEvicted    = "evicted from a causal buffer"
 	skipNotAlone   = "concurrent broadcast or tree repair"
 )
@@ -88,6 +89,8 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 		return skipNoTree
 	case b.blocked:
 		return skipNoCredit
+	case b.congested:
+		return skipCongested
 	case b.evicted:
 		return skipEvicted
 	}

@@ -23,7 +23,7 @@ func declareProperties(t *report.Table) properties {
 		announcementTimeout: t.Conformance("announcement-timeout",
 			"A Plumtree node waits for the timeout before it requests an operation that was only announced."),
 		sendCredit: t.Conformance("send-credit",
-			"A node broadcasts no operation on a link that has no send credit."),
+			"A node broadcasts no operation on a link that has no send credit, except by the id of one that the link has carried."),
 		priorityOrder: t.Conformance("priority-order",
 			"Of the operations that wait for send credit, rights changes are sent first, then small operations."),
 	}

@@ -9,8 +9,8 @@ const (
 	supplyClass = 35
 )
 
-// elementTopic is the topic of an ask that names an element.
-const elementTopic = 1
+// The topics of an ask that stores operations, and of one that names an element.
+const opsTopic, elementTopic = 0, 1
 
 // OpsIn iterates over the operations and packs in a frame of any kind.
 func OpsIn(frame []byte) iter.Seq[[]byte] {
@@ -47,4 +47,20 @@ func OpsIn(frame []byte) iter.Seq[[]byte] {
 			}
 		}
 	}
+}
+
+// RequestsReceipts reports whether a frame asks a neighbour or a beacon to confirm that it has stored the operations in it.
+func RequestsReceipts(frame []byte) bool {
+	if FrameKind(frame) == PushFrame {
+		f, _ := OpenFrame(frame)
+		receipt, _ := f.Push()
+		return receipt
+	}
+	class, f := OpenV3Frame(frame)
+	if class != askClass {
+		return false
+	}
+	f.Take(uint64(len(Key{})))
+	f.Number(0)
+	return f.Number(0) == opsTopic
 }

@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -61,12 +62,22 @@ func (d *Checker) checkReceiptRequested(h sim.HostID) {
 	if o.needReceipt == nil {
 		return
 	}
-	op := o.needReceipt.op
+	t, op := o.needReceipt, o.needReceipt.op
 	o.needReceipt = nil
+	isAhead := func(earlier *trackedOp) bool {
+		return earlier.op.Host == h && earlier.saved >= 0 && earlier.saved <= t.saved && earlier != t && earlier.wasWaitingAt(t.saved)
+	}
+	if slices.ContainsFunc(d.order, isAhead) {
+		d.props.receiptsRequested.Skip("it waits behind an earlier write")
+		return
+	}
 	d.props.receiptsRequested.Check()
 	d.props.receiptsRequested.Fail(report.At(o.saveStep.At, h).Ops(op.ID),
 		"host %d saved operation %s (%s) and asked no neighbour for a receipt in that step", h, op, op.Kind)
 }
+
+// wasWaitingAt reports whether an operation was not durable yet at a time.
+func (t *trackedOp) wasWaitingAt(at time.Duration) bool { return t.durableAt == 0 || t.durableAt >= at }
 
 // checkResponseProcessed checks, after the step, that a host has applied or buffered all that a response brought.
 func (d *Checker) checkResponseProcessed(h sim.HostID) {

@@ -45,6 +45,7 @@ type connSet struct {
 type endpoint struct {
 	model.ConnState
 	greeted  bool          // the handshake is complete
+	protocol int64         // that it has agreed on
 	views    []decode.Key  // the spaces in whose active views it is
 	received bool          // a packet has arrived on it
 	since    time.Duration // the last change among the connections to this peer
@@ -52,6 +53,7 @@ type endpoint struct {
 	spent    int           // bytes sent, less the credit that Drained returned
 
 	abandoned abandonedPulls
+	copies    []carriedCopy // that it may still carry, oldest first
 }
 
 // endpoint returns the state of a connection or a dial of an event's host, or nil.

@@ -39,6 +39,12 @@ func (d *Checker) onSaved(e *sim.Event, n *step.Note) {
 	}
 }
 
+func (d *Checker) onDurable(e *sim.Event, n *step.Note) {
+	if t := d.tracked[n.Op]; t != nil && t.op.Host == e.Host && t.durableAt == 0 {
+		t.durableAt = max(e.Key.At, 1)
+	}
+}
+
 // onApplied checks and counts one delivery. It runs for every operation on every host, so it must stay cheap.
 func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	if r := &d.sync.received[e.Host]; r.step == e.Key {

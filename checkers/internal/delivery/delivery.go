@@ -51,6 +51,7 @@ type Checker struct {
 	catchUps    catchUpTracker
 	conns       connTracker
 	stragglers  stragglerTracker
+	slowLinks   slowLinkTracker
 	recovery    *recovery         // nil until its first use
 	costs       []catchUpCost     // by host
 	obligations []stepObligations // by host
@@ -67,6 +68,8 @@ type trackedOp struct {
 	count    int              // of reached
 	t50, t99 time.Duration    // when it had reached 50 % and 99 % of the replicas
 	last     time.Duration    // when it last reached a new replica
+
+	durableAt time.Duration // when its author first said so; 0 before that
 }
 
 // work identifies the operation's way to a host in a measure of delay.
@@ -127,12 +130,14 @@ func (d *Checker) Wants() sim.Kinds {
 
 // Observe implements sim.Checker.
 func (d *Checker) Observe(e *sim.Event) {
+	d.History.Conns.Stalls.Observe(e)
 	if e = d.History.Conns.Frames.Whole(e); e == nil {
 		return
 	}
 	if e.Key.At >= d.backlog.next {
 		d.extendBacklog(e.Key.At)
 	}
+	d.beginBacklogs(e.Key.At)
 	if e.Key.At >= d.stragglers.lastScan+scanInterval {
 		d.scanStragglers(e.Key.At)
 	}
@@ -141,12 +146,15 @@ func (d *Checker) Observe(e *sim.Event) {
 		in := e.Input.(*step.Packet)
 		d.onFrame(e, in, d.catchUps.onResponse(e, in, d.History.Truth.Node.CatchUp))
 		d.onPacket(e, in.Conn)
+		d.chargeBacklog(e.Host, false, in.Bytes)
 		return
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
 		d.endpoint(e, out.Conn).spend(d.History.Conns.Frames.WireBytes(out))
 		d.onSend(e, out)
 		d.countIfAbandons(e, out)
+		d.checkRepeats(e, out)
+		d.chargeBacklog(e.Host, true, out.Bytes)
 		return
 	case sim.OnDrained:
 		d.endpoint(e, e.Input.(*step.Drained).Conn).spend(-step.SendCredit)
@@ -159,6 +167,7 @@ func (d *Checker) Observe(e *sim.Event) {
 	case sim.OnCrash:
 		d.onConnEvent(e)
 		d.trackLifecycle(e)
+		d.abandonBacklogs(e.Host)
 	case sim.OnNote:
 		d.onNote(e, e.Effect.(*step.Note))
 	case sim.OnBoot:
@@ -190,6 +199,10 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.onSaved(e, n)
 	case step.NoteApplied:
 		d.onApplied(e, n)
+		d.drainBacklog(e, n)
+	case step.NoteDurable:
+		d.onDurable(e, n)
+		d.drainBacklog(e, n)
 	case step.NoteBuffered:
 		if t := d.tracked[n.Op]; t != nil {
 			t.buffered.Add(int(e.Host))
@@ -206,6 +219,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.onViewChange(e, n)
 		d.trackNeighbour(e, n)
 	case step.NoteVersion:
+		d.onHandshake(e, n)
 		d.onConnEvent(e)
 	}
 }
@@ -238,6 +252,7 @@ func (d *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	if end.Cut == "" {
 		d.checkCatchUpCost()
+		d.checkBacklogsLeft(end.At)
 		notDue = d.checkMissing(s, end)
 		for h := range d.conns.hosts {
 			d.checkRedial(sim.HostID(h), end.At, skipNotDue)

@@ -12,3 +12,18 @@ func (d *Checker) stragglerDefect(h sim.HostID, p *knownPeer) *truth.KnownGap {
 	}
 	return truth.GapIn(d.History.Truth.Host(h), d.History.Lives[h], truth.NoRememberedPeers)
 }
+
+// repeatDefect returns the known defect by which a host repeats requests that are on their way, or nil.
+func (d *Checker) repeatDefect(h sim.HostID) *truth.KnownGap {
+	return truth.GapIn(d.History.Truth.Host(h), d.History.Lives[h], truth.RepeatsQueuedRequests)
+}
+
+// backlogDefect returns the known defect of a host, or of a peer that it has had a link to, that floods a slow link, or nil.
+func (d *Checker) backlogDefect(h sim.HostID) *truth.KnownGap {
+	for _, end := range append([]sim.HostID{h}, d.History.Conns.Stalls.Peers(h)...) {
+		if gap := truth.GapIn(d.History.Truth.Host(end), d.History.Lives[end], truth.FloodsSlowLinks); gap != nil {
+			return gap
+		}
+	}
+	return nil
+}

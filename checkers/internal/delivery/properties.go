@@ -6,6 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 type properties struct {
 	eventualDelivery, timelyDelivery, requestsAnswered, localReplies *report.Property
 	noStragglers, spaceIsolation, readableOperations, catchUpCost    *report.Property
+	backlogDrains, boundedRepeats                                    *report.Property
 	connectionLimit, connectionsPerPeer, handshakeTimeout            *report.Property
 
 	summaryResponse, wantResponse, reliableResponses               *report.Property
@@ -38,6 +39,11 @@ func declareProperties(t *report.Table) properties {
 			"An honest node can decode every operation that another sends it, whatever their releases."),
 		catchUpCost: t.Safety("catch-up-cost",
 			"The old operations that a node is sent again are bounded by what it missed and what it requested."),
+		backlogDrains: t.Liveness("backlog-drains",
+			"On a link of up to 1 Mbit/s, what a node has missed arrives within twice the time that its bytes need, and what it has "+
+				"written is durable within w+2 times, plus 10 s. Reconnecting and other traffic do not count."),
+		boundedRepeats: t.Safety("bounded-repeats",
+			"A connection never carries more than two copies of one request for a receipt, or of one chunk of a file."),
 		connectionLimit: t.Safety("connection-limit",
 			"A node of release 1 or 2 has no more connections than its limit."),
 		connectionsPerPeer: t.Safety("connections-per-peer",
@@ -82,7 +88,7 @@ func declareProperties(t *report.Table) properties {
 		catchUpFailover: t.Conformance("catch-up-failover",
 			"A node avoids a neighbour that left a summary unanswered for two timeouts, if it has another."),
 		receiptsRequested: t.Conformance("receipts-requested",
-			"An author of release 3 requests a receipt in the step that saves its operation."),
+			"An author of release 3 requests a receipt in the step that saves its operation, unless an earlier one lacks its receipts."),
 		headsRoundRobin: t.Conformance("heads-round-robin",
 			"A node of release 1 or 2 sends its heads to all honest neighbours in turn."),
 		wantsRoundRobin: t.Conformance("wants-round-robin",

@@ -15,14 +15,16 @@ import (
 const StallEvents = sim.OnSend | sim.OnPacket | sim.OnDrained
 
 // Stalls records when the link between two honest hosts was stalled: a reliable message had been on its way for longer than
-// the network's latency, or the sender had no credit. No formula bounds that time, because a message also waits for the
+// the network's latency, the sender had no credit, or its slow uplink was saturated. No formula bounds that time, because a message also waits for the
 // retransmissions of all those before it.
 type Stalls struct {
 	truth    truth.Index
 	crossing time.Duration
 	conns    *Connections
 	flows    []map[sim.HostID]*flow // by host, then by peer
+	uplinks  []slowUplink           // by host
 	last     eventKey
+	sent     uint64 // reliable messages between honest hosts
 }
 
 // flow is the traffic from one host to another, over all their connections.
@@ -33,6 +35,7 @@ type flow struct {
 }
 
 type sentMessage struct {
+	number  uint64 // counts all reliable messages between honest hosts
 	due     time.Duration
 	content fingerprint
 	conn    step.Conn
@@ -53,7 +56,7 @@ func fingerprintOf(e *sim.Event, message []byte) fingerprint {
 }
 
 func newStalls(t *truth.Truth, conns *Connections) *Stalls {
-	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, conns: conns}
+	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, conns: conns, uplinks: make([]slowUplink, len(t.Hosts)+1)}
 	for range len(t.Hosts) + 1 {
 		s.flows = append(s.flows, map[sim.HostID]*flow{})
 	}
@@ -69,8 +72,10 @@ func (s *Stalls) Observe(e *sim.Event) {
 	switch now := e.Key.At; e.Kind {
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
+		s.loadUplink(e.Host, len(out.Bytes), now)
 		if f := s.flowOn(e.Host, out.Conn); f != nil && out.Channel == step.Reliable {
-			f.inFlight = append(f.inFlight, sentMessage{conn: out.Conn, due: now + s.crossing, content: fingerprintOf(e, out.Bytes)})
+			s.sent++
+			f.inFlight = append(f.inFlight, sentMessage{number: s.sent, conn: out.Conn, due: now + s.crossing, content: fingerprintOf(e, out.Bytes)})
 		}
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
@@ -158,6 +163,7 @@ func (s *Stalls) Between(a, b sim.HostID, now time.Duration) (all []truth.Pause)
 	if there == nil {
 		return nil
 	}
+	all = slices.Concat(s.uplinks[a].saturated, s.uplinks[b].saturated)
 	for _, f := range [...]*flow{there, there.back} {
 		all = append(all, f.stalls...)
 		for _, m := range f.inFlight {
@@ -168,6 +174,21 @@ func (s *Stalls) Between(a, b sim.HostID, now time.Duration) (all []truth.Pause)
 		}
 	}
 	return all
+}
+
+// LastSent returns the number of the last reliable message that an honest host has sent to another. Numbers ascend.
+func (s *Stalls) LastSent() uint64 { return s.sent }
+
+// OldestInFlight returns the number of the oldest message that a connection still carries from a host, or else that of the next.
+func (s *Stalls) OldestInFlight(h sim.HostID, conn step.Conn) uint64 {
+	if f := s.flowOn(h, conn); f != nil {
+		for _, m := range f.inFlight {
+			if m.conn == conn && !m.closed {
+				return m.number
+			}
+		}
+	}
+	return s.sent + 1
 }
 
 // Peers returns the honest hosts with which a host has had a link, ascending.

@@ -16,6 +16,7 @@ import (
 // States that a progress frame reports.
 const (
 	pullNeedsCells = 0
+	pullHasMore    = 1
 	pullDone       = 2
 	pullRefused    = 3
 )
@@ -35,6 +36,7 @@ type incomingPull struct {
 	owed          string        // the event of the frame that the supplier has not answered
 	at            time.Duration // of that frame, or of the last operation supplied
 	cells, ranges uint64        // that the supplier has requested
+	unresumed     int           // its reports that there is more, less the puller's answers
 
 	// The fields below are set only if the puller is honest and the checker knows its operations.
 	known       bool
@@ -67,7 +69,10 @@ func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte,
 			r.props.pullsAnswered.Skip("the puller has given up")
 		}
 	}
-	if s.open && s.known && s.number == number {
+	if class == resumeClass && s.number == number {
+		s.unresumed--
+	}
+	if s.open && s.known && s.number == number && s.unresumed <= 0 { // or the supplier may wait for the other answers
 		s.owed, s.at = e.ID(), e.Key.At
 	}
 }
@@ -240,6 +245,8 @@ func (r *Checker) checkSupplierFrame(e *sim.Event, h *hostState, l *link, class 
 			r.props.cellRequests.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.cells),
 				"host %d asked host %d for too many sketch cells", e.Host, l.peer)
 		}
+	case n == pullHasMore:
+		s.unresumed++
 	case n == pullDone:
 		r.checkDone(e, l)
 	case n == pullRefused:

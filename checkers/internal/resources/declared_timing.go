@@ -28,6 +28,8 @@ func (b *Bounds) checkDeclaredTiming(at time.Duration) {
 		{"catch-up timeout", t.Node.CatchUp, 15 * time.Second},
 		{"retry delay for receipts", t.Node.Retry, 10 * time.Second},
 		{"timeout of a quorum round", t.Node.Round, 30 * time.Second},
+		{"longest timeout for a peer's silence", t.Node.LongestSilence, 15 * time.Second},
+		{"longest wait for one request", t.Node.LongestWait, time.Minute},
 		{"hedging delay", t.Node.Hedge, 5 * time.Second},
 		{"CPU time of a boot for each operation", t.Node.Boot.Verify + t.Node.Boot.Replay, 200 * time.Microsecond},
 		{"task timeout", t.Node.Patience, 30 * time.Second},

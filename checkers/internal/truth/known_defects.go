@@ -80,6 +80,7 @@ func ReleaseGaps() []KnownGap {
 		textDefects(),
 		keyDefects(),
 		rollbackDefects(),
+		linkDefects(),
 	)
 }
 

@@ -16,6 +16,9 @@ type BroadcastFigures struct {
 	Small    int           // operations up to this many bytes are sent before larger ones
 }
 
+// SlowRate is the highest rate of a slow link, in bit/s.
+const SlowRate = 1e6
+
 // Forever is later than any time in a run.
 const Forever = time.Duration(math.MaxInt64)
 

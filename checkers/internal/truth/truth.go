@@ -152,6 +152,9 @@ type NetFigures struct {
 
 	Between func(a, b sim.HostID) time.Duration // the Latency of one pair of hosts, in either direction
 
+	// Rates returns those of a host's uplink and downlink in bit/s, where 0 means unlimited. It may be nil.
+	Rates func(h sim.HostID) (up, down float64)
+
 	Congestion bool // connections have congestion control, so a message may wait for the window even without loss
 }
 
@@ -186,6 +189,9 @@ type NodeFigures struct {
 	Patience     time.Duration // a task without a quorum is given to more workers after this
 	Tries        int           // how many more timeouts a requester waits once no worker is left to ask
 	Jobs         int           // the limit on concurrent jobs for other hosts
+
+	// The ceilings of the timeouts that follow a link's delay and rate: for a peer's silence, and for one request.
+	LongestSilence, LongestWait time.Duration
 
 	Boot   BootFigures
 	Queues map[string]int // the caps of the queues of step.InspectQueues, by "layer.queue"

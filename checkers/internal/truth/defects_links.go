@@ -1,0 +1,29 @@
+package truth
+
+import "github.com/lifegraph-os/lgos-sim/internal/released"
+
+// The defects on slow links.
+const (
+	RepeatsQueuedRequests Gap = "repeats-queued-requests"
+	FloodsSlowLinks       Gap = "floods-slow-links"
+)
+
+func linkDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V03, released.V04, released.V05} {
+		rows = append(rows, KnownGap{
+			Gap: RepeatsQueuedRequests, Build: build, FixedIn: "after " + released.V05,
+			What:       "asks again for receipts and chunks after a fixed time, although the connection still carries them",
+			Properties: []string{"delivery/bounded-repeats"},
+			Instead:    "It stays within each connection's send credit.",
+		})
+	}
+	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05} {
+		rows = append(rows, KnownGap{
+			Gap: FloodsSlowLinks, Build: build, FixedIn: "after " + released.V05,
+			What:       "sends or fetches a backlog many times over a slow link",
+			Properties: []string{"delivery/backlog-drains"},
+			Instead:    "The deadlines for delivery and durability still apply.",
+		})
+	}
+	return rows
+}

@@ -35,6 +35,7 @@ type Apps struct {
 	Closes  float64 `yaml:"closes,omitempty"`  // fraction of moves after which the user ends one of its subscriptions
 	Curates float64 `yaml:"curates,omitempty"` // fraction of moves after which the user archives a channel, or mentions a user in a comment
 	Assigns float64 `yaml:"assigns,omitempty"` // fraction of moves after which the user gives a task to a user, and records days spent on it
+	Photos  float64 `yaml:"photos,omitempty"`  // fraction of moves after which the user attaches a file of up to 300 kB to a message, or opens one
 	Tokens  bool    `yaml:"tokens,omitempty"`  // each field of prose ends in a unique token, so that the checker kept cannot take one text for another
 	Final   float64 `yaml:"final,omitempty"`   // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
 
@@ -93,6 +94,9 @@ func (a *Apps) Deeds() (int, error) {
 	}
 	if !(a.Assigns >= 0 && a.Assigns <= 1) {
 		return 0, fmt.Errorf("assigns: %v is not a fraction in 0..1", a.Assigns)
+	}
+	if !(a.Photos >= 0 && a.Photos <= 1) {
+		return 0, fmt.Errorf("photos: %v is not a fraction in 0..1", a.Photos)
 	}
 	_, err := routinesOf(a.Apps)
 	return a.Operations, cmp.Or(err, checkFinal(a.Final), checkRange("operations", a.Operations, MaxDeeds), checkRange("users", a.Users, maxClients))
@@ -207,6 +211,9 @@ func (a *Apps) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if a.Assigns > 0 && (s.Kernel == 0 || s.Kernel >= wire.V6) {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "assigns", Value: fmt.Sprint(a.Assigns)})
 		}
+		if a.Photos > 0 && (s.Kernel == 0 || s.Kernel >= wire.V5) {
+			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "photos", Value: fmt.Sprint(a.Photos)})
+		}
 		if a.Tokens {
 			scripts[i].Args = append(scripts[i].Args, sim.Arg{Name: "tokens", Value: "yes"})
 		}
@@ -228,6 +235,7 @@ type appsClient struct {
 	closes   float64 // see Apps.Closes
 	curates  float64 // see Apps.Curates
 	assigns  float64 // see Apps.Assigns
+	photos   float64 // see Apps.Photos
 	tokens   bool    // see Apps.Tokens
 
 	boot    uint32 // to which the session and the moves belong
@@ -245,8 +253,9 @@ func newAppsClient(a args) (sim.Person, error) {
 	closes, badCloses := a.share("closes")
 	curates, badCurates := a.share("curates")
 	assigns, badAssigns := a.share("assigns")
+	photos, badPhotos := a.share("photos")
 	c := &appsClient{user: u, routines: routines, deletes: deletes, trash: trash, erases: erases, closes: closes, curates: curates,
-		assigns: assigns, tokens: a.text("tokens") == "yes", about: appuser.User{
+		assigns: assigns, photos: photos, tokens: a.text("tokens") == "yes", about: appuser.User{
 			Me: identityOf(u.identity), Space: u.space[:], Role: a.text("role"),
 			First: a.text("first") == "true", Agents: a.text("agents") == "true", Byzantine: a.text("byzantine") == "true",
 		}}
@@ -257,7 +266,7 @@ func newAppsClient(a args) (sim.Person, error) {
 		}
 		c.about.Others = append(c.about.Others, key)
 	}
-	return c, cmp.Or(err, unknown, badShare, badTrash, badErases, badCloses, badCurates, badAssigns)
+	return c, cmp.Or(err, unknown, badShare, badTrash, badErases, badCloses, badCurates, badAssigns, badPhotos)
 }
 
 func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
@@ -290,6 +299,9 @@ func (c *appsClient) Wake(now step.Now, h *sim.Hands) {
 		}
 		if c.curates > 0 && h.Rand().Float64() < c.curates {
 			c.session.Move(h, appuser.CurateMove)
+		}
+		if c.photos > 0 && h.Rand().Float64() < c.photos {
+			c.session.Move(h, appuser.PhotoMove)
 		}
 	}
 }

@@ -341,6 +341,9 @@ func (a *Apps) Generate(r *needs.Run) {
 	if r.Version >= 3 && r.OneIn("curates", 4) {
 		a.Curates = 0.15
 	}
+	if r.Version >= 5 && slices.Contains(a.Apps, "chat") && r.OneIn("photos", 2) {
+		a.Photos = 0.1
+	}
 	if r.Version >= 3 && slices.Contains(a.Apps, "goals") {
 		a.Assigns = 0.15
 	}

@@ -20,11 +20,15 @@ import (
 type Boaster struct {
 	Reconnect bool `yaml:"reconnect,omitempty"` // only pull the whole log many times, each round on a new connection
 	Trickle   bool `yaml:"trickle,omitempty"`   // only prolong a catch-up of releases 1 and 2, with one new operation at a time
+	Drip      bool `yaml:"drip,omitempty"`      // only answer pulls and requests for files as slowly as the least timeout allows
 }
 
 func (*Boaster) Kind() string { return "boaster" }
 
 func (s *Boaster) Lies() []string {
+	if s.Drip {
+		return []string{drippedFrame}
+	}
 	if s.Trickle {
 		return []string{"boast", "trickle"}
 	}
@@ -35,6 +39,9 @@ func (s *Boaster) Lies() []string {
 }
 
 func (s *Boaster) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.Process {
+	if s.Drip {
+		return wrapNode(inner, env, func() strategy { return &dripper{} })
+	}
 	if s.Trickle {
 		return wrapNode(inner, env, func() strategy { return &trickler{} })
 	}

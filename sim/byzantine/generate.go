@@ -196,6 +196,10 @@ func (s *Withholder) Generate(r *needs.Run) {
 
 // Generate implements needs.Generator.
 func (s *Boaster) Generate(r *needs.Run) {
+	if r.Version >= 5 && r.OneIn("drips", 4) {
+		s.Drip = true
+		return
+	}
 	switch r.Int("variant", 0, 2) {
 	case 1:
 		s.Reconnect = true

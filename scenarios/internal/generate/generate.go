@@ -72,6 +72,7 @@ func drawScenario(d needs.Dice, version int) spec.Scenario {
 	if version >= 3 {
 		x.addStrategyInTurn()
 	}
+	x.addSlowLinks()
 	if version >= 4 {
 		x.addDeployment()
 	}
@@ -122,6 +123,7 @@ func drawScenario(d needs.Dice, version int) spec.Scenario {
 		x.supplyOldRoles(&s)
 		x.supplyRaces(&s)
 		x.supplyInvitations(&s)
+		x.supplySlowLinks(&s)
 		x.supplyLimits(&s)
 		x.supplyTime(&s)
 		x.supplyStaleRemoval(&s)

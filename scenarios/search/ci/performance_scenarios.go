@@ -19,6 +19,7 @@ func defaultBenchmarks() (list []benchmark) {
 	return append(list,
 		builtInBenchmark(lateJoiner(), "delivery p90", "delivery p99", bytesSent, bytesStored),
 		builtInBenchmark(healedPartition(), "delivery p90", "delivery p99", bytesSent, bytesStored),
+		builtInBenchmark(slowLink(), "delivery p99", "time to durable p99", bytesSent),
 		builtInBenchmark(oldWorkers(), "time to settle p50", bytesSent),
 	)
 }
@@ -69,6 +70,24 @@ func healedPartition() scenarios.Scenario {
 	}}}
 	s.Faults = []scenarios.Fault{{Spec: &fault.PartitionSpec{
 		Who: fault.Who{Groups: []string{"remote"}}, When: fault.When{Begin: 4 * time.Second, End: 14 * time.Second},
+	}}}
+	return s
+}
+
+// slowLink has backlogs that take longer to cross the phone's link than the phone takes to reconnect.
+func slowLink() scenarios.Scenario {
+	const rate = 256e3
+	s := steadyScenario("gate-slow-link", "A phone with 256 kbit/s returns from an outage, in which it and the others have written.", 6, 1,
+		scenarios.Group{Name: "people", Role: "member"}, scenarios.Group{Name: "phone", Count: 1, Role: "member", Up: rate, Down: rate})
+	s.Network.Congestion, s.Network.Transport = true, "webrtc"
+	s.Charters = []scenarios.Charter{{Space: "project", Sealed: "shared"}} // or packs would compress the padding
+	for _, group := range []string{"people", "phone"} {
+		s.Work = append(s.Work, scenarios.Work{Spec: &workload.Broadcasts{
+			Groups: []string{group}, Begin: 13 * time.Second, Every: 10 * time.Millisecond, Operations: 40, Bytes: 6000,
+		}})
+	}
+	s.Faults = []scenarios.Fault{{Spec: &fault.OfflineSpec{
+		Who: fault.Who{Groups: []string{"phone"}}, When: fault.When{Begin: 2 * time.Second, End: 14 * time.Second},
 	}}}
 	return s
 }

@@ -1,0 +1,12 @@
+about: Receipts are requested again after a fixed period, although the connection still carries the first request.
+file: node/replica/receipt_backlog.go
+find: "case !s.IsCarried():"
+replace: "case s.IsOpen():"
+also:
+  - file: node/replica/receipt_backlog.go
+    find: "return l.Version >= wire.V5 && l.First(space)"
+    replace: "return l.Version < wire.V1 && l.First(space)"
+scenario: scenarios/testdata/slow-links/backlog-to-neighbours.yaml
+caught_by: delivery
+property: delivery/bounded-repeats
+silent: [policy]

@@ -1,0 +1,18 @@
+about: A supplier sends whole packs to every neighbour that pulls, however slow its uplink is, and pulls follow a fixed timeout.
+file: node/gossip/reconcile_supply.go
+find: "if !p.link.Upload().IsCrowded(s.now) {"
+replace: "if p.link != nil {"
+also:
+  - file: node/gossip/reconcile_supply.go
+    find: "(x.unanswered == 0 || p.link.Upload().HasRoom(s.now))"
+    replace: "x.unanswered < 4"
+  - file: node/gossip/reconcile_supply.go
+    find: "min(x.packLimit, path.FrameBytes(s.now))"
+    replace: "x.packLimit"
+  - file: node/gossip/reconcile_pull.go
+    find: "return min(x.wait.Deadline(), x.since+maxSyncDuration)"
+    replace: "return x.since + syncTimeout"
+scenario: scenarios/testdata/slow-links/catch-up.yaml
+caught_by: assertions
+says: time to converge
+silent: [policy]

@@ -94,9 +94,15 @@ func (n *Node) within(x *excerpt, run func()) {
 	inner.endStep(nil)
 	n.out.Cost += out.Cost
 	for _, e := range out.List {
-		if r, isReply := e.(*step.Reply); isReply {
-			n.out.Reply(r.Request, r.Status, r.Body)
+		r, isReply := e.(*step.Reply)
+		if !isReply {
+			continue
 		}
+		body := r.Body
+		if r.Status == step.Shown {
+			body = markPartial(body)
+		}
+		n.out.Reply(r.Request, r.Status, body)
 	}
 }
 

@@ -8,7 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
+	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -87,6 +90,53 @@ func (g *gapStage) view(request uint64) string {
 	return string(view)
 }
 
+func isPartial(t *testing.T, view []byte) bool {
+	t.Helper()
+	var fields struct {
+		Partial bool `cbor:"partial"`
+	}
+	if err := cbor.Unmarshal(view, &fields); err != nil {
+		t.Fatal(err)
+	}
+	return fields.Partial
+}
+
+func TestViewsFromExcerptArePartial(t *testing.T) {
+	g := newGapStage(t, op.Plain)
+	channel := g.do(g.bob, "create_channel", map[string]any{"name": "hall"}).element(0)
+	gap := g.do(g.ann, "create_goal", map[string]any{"title": "Missing"})
+	g.do(g.bob, "send_message", map[string]any{"channel": channel, "text": "hello"})
+	g.reloadWithout(gap)
+	check := func(want bool) {
+		t.Helper()
+		for _, view := range []string{"view_access", "view_hub", "list_channels", "view_chat"} {
+			fields := map[string]any{}
+			if view == "view_chat" {
+				fields["channel"] = channel
+			}
+			g.do(g.bob, view, fields)
+			if got := isPartial(t, g.replies[g.requests][0].Body); got != want {
+				t.Errorf("%s has partial: %t, want %t", view, got, want)
+			}
+			inspected := g.bob.node.inspectView(nil, g.bob.node.journal.Log(g.space), keyOf("bob"), g.request(0, view, fields).Body)
+			if got := isPartial(t, inspected[1:]); got != want {
+				t.Errorf("the inspected %s has partial: %t, want %t", view, got, want)
+			}
+		}
+	}
+	check(true)
+	g.reconnect()
+	check(false)
+}
+
+func TestPatchOfWholeViewStaysPartial(t *testing.T) {
+	before, after := codec.Encode(map[string]int{"a": 1}), codec.Encode(map[string]int{"b": 2})
+	view, err := replycbor.NextView(markPartial(before), markPartial(codec.Patch(before, after)))
+	if want := markPartial(after); err != nil || !bytes.Equal(view, want) || !isPartial(t, view) {
+		t.Errorf("the patched view is %x (%v), want %x", view, err, want)
+	}
+}
+
 func TestSubscriptionOutlastsExcerpt(t *testing.T) {
 	g := newGapStage(t, op.SharedHistory)
 	g.do(g.ann, "create_document", map[string]any{"title": "First"})
@@ -103,6 +153,9 @@ func TestSubscriptionOutlastsExcerpt(t *testing.T) {
 			if got := strings.Contains(g.view(kept), title); got != slices.Contains(titles, title) {
 				t.Errorf("want the documents %v, but %s is shown: %v", titles, title, got)
 			}
+		}
+		if got, want := isPartial(t, []byte(g.view(kept))), !slices.Contains(titles, "Missing"); got != want {
+			t.Errorf("the view of %v has partial: %t, want %t", titles, got, want)
 		}
 	}
 	want("First", "Mine")

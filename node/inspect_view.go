@@ -31,9 +31,14 @@ func (n *Node) inspectView(answer []byte, log *journal.Log, user op.Key, body []
 		h.Deny(0, err)
 	}
 	for _, effect := range h.out.List {
-		if r, ok := effect.(*step.Reply); ok {
-			return append(append(answer, byte(r.Status)), r.Body...)
+		r, isReply := effect.(*step.Reply)
+		if !isReply {
+			continue
 		}
+		if n.outer != nil && r.Status == step.Shown {
+			r.Body = markPartial(r.Body)
+		}
+		return append(append(answer, byte(r.Status)), r.Body...)
 	}
 	return nil
 }

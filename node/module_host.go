@@ -95,6 +95,7 @@ func (h host) Tasks() *tasks.Tasks            { return &h.n.tasks }
 func (h host) Quorums() *replica.Quorums      { return h.n.quorums }
 func (h host) RemoteCache() *replica.Shelf    { return h.n.remoteCache() }
 func (h host) Undurable(space op.SpaceID) int { return h.n.replica.Undurable(space) }
+func (h host) Backlog(l *journal.Log) int     { return h.n.reconciler.Backlog(l) }
 func (h host) Rules() *module.RuleSet         { return module.RouterOf(h.n).Rules() }
 func (h host) Lenses() lens.Set               { return h.n.lenses() }
 func (h host) SignIn(seed []byte)             { h.n.signIn(seed) }

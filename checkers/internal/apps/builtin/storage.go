@@ -15,6 +15,7 @@ func Storage() apps.App {
 			"view_storage": {
 				About: "Shows how safely the node stores the space. " +
 					"It counts `operations`, and those that are `unsaved`, `undurable`, `missing` and `stable`. " +
+					"While a neighbour has more operations, `behind` says how many. " +
 					"With checkpoints it also counts the `erased` payloads, and the operations with `withheld` ones.",
 				RequestTraits: model.RequestTraits{ReadOnly: true},
 				Check:         apps.CheckOperationCount,

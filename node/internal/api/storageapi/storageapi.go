@@ -22,6 +22,8 @@ type Host interface {
 	Store() *op.Store
 	// Undurable returns how many of the node's own operations in a space still lack receipts.
 	Undurable(op.SpaceID) int
+	// Backlog returns how many more operations of a space a neighbour has advertised.
+	Backlog(*journal.Log) int
 	// Import admits encoded operations that did not come from a peer, and returns how many were newly admitted.
 	Import(log *journal.Log, ops [][]byte) int
 }
@@ -51,6 +53,9 @@ func viewStorage(h Host, r module.Request) error {
 		"bytes":      usage.Journal,
 		"cached":     usage.Caches,
 		"full":       usage.Full,
+	}
+	if behind := h.Backlog(log); behind > 0 {
+		view["behind"] = behind
 	}
 	if !log.Charter().Voters.IsZero() {
 		erasures := h.Rights().Erasures(log)

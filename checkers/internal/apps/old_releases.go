@@ -1,6 +1,7 @@
 package apps
 
 import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/internal/released"
 )
@@ -16,3 +17,13 @@ func (s *Scene) deletesTextWithRoom() bool { return !s.Release.Has(truth.KeepsDe
 
 // showsPartsAsDeleted reports whether the summaries of the scene's release show the parts of a deleted element as deleted.
 func (s *Scene) showsPartsAsDeleted() bool { return !s.Release.Has(truth.ShowsDeletedParts) }
+
+// HubFollowsChat reports whether a message is one notification in the scene's release, which reading it in Chat marks as read.
+func (s *Scene) HubFollowsChat() bool {
+	return feature.ChatNotifications.InSchema(s.Schema()) && !s.Release.Has(truth.NotifiesOfReadMessages)
+}
+
+// ShowsGoalCreators reports whether the views of Goals name creators in the scene's release.
+func (s *Scene) ShowsGoalCreators() bool {
+	return feature.GoalCreators.InSchema(s.Schema()) && !s.Release.Has(truth.OmitsCreators)
+}

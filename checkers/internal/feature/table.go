@@ -39,6 +39,8 @@ const (
 	WritesAwaitRevocations
 	TaskRelinking
 	References
+	ChatNotifications
+	GoalCreators
 
 	Checkpoints
 	Erasure
@@ -103,6 +105,8 @@ var table = [count]Row{
 	WritesAwaitRevocations: {"WritesAwaitRevocations", 6, 1},
 	TaskRelinking:          {"TaskRelinking", 6, 1},
 	References:             {"References", 6, 1},
+	ChatNotifications:      {"ChatNotifications", 6, 1},
+	GoalCreators:           {"GoalCreators", 6, 1},
 
 	Checkpoints:       {"Checkpoints", 6, 3},
 	Erasure:           {"Erasure", 6, 3},

@@ -75,6 +75,7 @@ func ReleaseGaps() []KnownGap {
 		taskDefects(),
 		trashDefects(),
 		noticeDefects(),
+		viewDefects(),
 		defectsOfLeaving(),
 		clockDefects(),
 		textDefects(),

@@ -41,6 +41,8 @@ const (
 	WritesAwaitRevocations
 	TaskRelinking
 	References
+	ChatNotifications
+	GoalCreators
 
 	Checkpoints
 	Erasure
@@ -105,6 +107,8 @@ var table = [count]Row{
 	WritesAwaitRevocations: {"WritesAwaitRevocations", 6, op.CharterV1, "Writes [wait](apps.md#writes-in-quick-succession) for their node's pending revocation"},
 	TaskRelinking:          {"TaskRelinking", 6, op.CharterV1, "A worker answers on another link if its assignment's has closed"},
 	References:             {"References", 6, op.CharterV1, "After v0.4, gossip only names what a receipt request carried"},
+	ChatNotifications:      {"ChatNotifications", 6, op.CharterV1, "After v0.5, a message is one [notification](apps/hub.md#events), which reading it in Chat marks as read"},
+	GoalCreators:           {"GoalCreators", 6, op.CharterV1, "After v0.5, the views of Goals show creators"},
 
 	Checkpoints:       {"Checkpoints", 6, op.CharterV3, "[Checkpoints](checkpoints.md), and final replies"},
 	Erasure:           {"Erasure", 6, op.CharterV3, "[Erasure](erasure.md) of deleted text"},

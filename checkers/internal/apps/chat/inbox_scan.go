@@ -80,25 +80,11 @@ func markersOf(s *apps.Scene) (all []readMarker) {
 			return e
 		}
 		if o := s.Graph.Creator(k); o.User == s.User {
-			time, clock := markerClock(s, k)
+			time, clock := apps.ChatMarkerClock(o, s.Graph.Register(k, "clock"))
 			all = append(all, readMarker{id("channel"), id("thread"), id("through"), time, clock, s.Graph.Set.Space.PastOf(o)})
 		}
 	}
 	return all
-}
-
-// markerClock returns the time and the clock up to which a marker reaches. From charter version 3 on, it states both.
-func markerClock(s *apps.Scene, marker apps.ID) (time int64, clock uint64) {
-	value := s.Graph.Register(marker, "clock")
-	if s.Graph.Creator(marker).BeforeUpgrade() {
-		return 0, apps.As[uint64](value)
-	}
-	both := apps.As[struct {
-		_     struct{} `cbor:",toarray"`
-		Time  int64
-		Clock uint64
-	}](value)
-	return both.Time, both.Clock
 }
 
 // isUnread reports whether the user has read a message neither since another user wrote it, nor since the user marked it.

@@ -31,9 +31,17 @@ func (p project) dashboard() apps.Object {
 }
 
 func (p project) goal(e apps.ID) apps.Object {
-	return apps.Object{
+	return p.withCreator(e, apps.Object{
 		"goal": e, "title": p.Text(e, "title"), "priority": p.priority(e), "progress": p.progress(e), "links": p.Links(e), "hints": p.Hints(e),
+	})
+}
+
+// withCreator adds an element's creator to its view, if the scene's release shows that.
+func (p project) withCreator(e apps.ID, view apps.Object) apps.Object {
+	if p.ShowsGoalCreators() {
+		view["creator"] = p.Creator(e)
 	}
+	return view
 }
 
 func (p project) milestones() []apps.Object {
@@ -42,16 +50,19 @@ func (p project) milestones() []apps.Object {
 		return !p.request.Has("goal") || p.Is(goal) && p.one(e, "part_of", "Goal") == goal
 	})
 	return p.list(all, func(e apps.ID) apps.Object {
-		return apps.Object{"milestone": e, "title": p.Text(e, "title"), "progress": p.progress(e)}
+		return p.withCreator(e, apps.Object{"milestone": e, "title": p.Text(e, "title"), "progress": p.progress(e)})
 	})
 }
 
 func (p project) event(e apps.ID) apps.Object {
-	return apps.Object{"event": e, "title": p.Text(e, "title"), "start": p.Int(e, "start", 0, lastDay), "status": p.OneOf(e, "status", "planned", "done")}
+	return p.withCreator(e, apps.Object{
+		"event": e, "title": p.Text(e, "title"), "start": p.Int(e, "start", 0, lastDay), "status": p.OneOf(e, "status", "planned", "done"),
+	})
 }
 
 func (p project) resource(e apps.ID) apps.Object {
-	return p.withUser(apps.Object{"resource": e, "name": p.Text(e, "name"), "capacity": p.Int(e, "capacity", 1, 100)}, "user", e)
+	view := apps.Object{"resource": e, "name": p.Text(e, "name"), "capacity": p.Int(e, "capacity", 1, 100)}
+	return p.withUser(p.withCreator(e, view), "user", e)
 }
 
 func (p project) work(tasks []apps.ID) (days int64) {
@@ -116,7 +127,7 @@ func (p project) card(t apps.ID) apps.Object {
 		"owner": p.SummaryOrNull(p.one(t, "owned_by", "Resource")), "event": p.SummaryOrNull(p.one(t, "scheduled_for", "Event")),
 		"links": p.Links(t), "hints": p.Hints(t),
 	}
-	return p.withUser(card, "assignee", p.one(t, "owned_by", "Resource"))
+	return p.withUser(p.withCreator(t, card), "assignee", p.one(t, "owned_by", "Resource"))
 }
 
 func (p project) timeline() apps.Object {

@@ -47,42 +47,51 @@ type digest struct {
 type activity struct {
 	*apps.Scene
 	*spaceActivity
-	read map[apps.ID]bool
+	read        map[apps.ID]bool
+	followsChat bool
 }
 
 // spaceActivity is the part that is the same for all users.
 type spaceActivity struct {
-	effective map[decode.Key]bool
-	elements  map[apps.ID]*element
-	events    []*event   // newest first
-	digests   []*digest  // those that count, newest first
-	marks     []*element // the vertices with which users have marked notifications as read
-	listed    []*event   // the events, condensed
-	totals    map[string]int
+	effective   map[decode.Key]bool
+	elements    map[apps.ID]*element
+	events      []*event   // newest first
+	digests     []*digest  // those that count, newest first
+	marks       []*element // the vertices with which users have marked notifications as read
+	chatMarkers []*element // those with which they have marked messages
+	listed      []*event   // the events, condensed
+	totals      map[string]int
 }
 
 // activityKey is the key of a user's activity among a graph's cached views, and spaceActivityKey that of the shared part.
 type (
-	activityKey      struct{ user decode.Key }
+	activityKey struct {
+		user    decode.Key
+		release string
+	}
 	spaceActivityKey struct{}
 )
 
 func activityOf(s *apps.Scene) *activity {
-	if a, cached := s.Graph.Rendered[activityKey{s.User}].(*activity); cached {
+	key := activityKey{s.User, s.Release.Name}
+	if a, cached := s.Graph.Rendered[key].(*activity); cached {
 		return a
 	}
-	a := &activity{Scene: s, read: map[apps.ID]bool{}}
+	a := &activity{Scene: s, read: map[apps.ID]bool{}, followsChat: s.HubFollowsChat()}
 	a.spaceActivity, _ = s.Graph.Rendered[spaceActivityKey{}].(*spaceActivity)
 	if a.spaceActivity == nil {
 		a.derive()
 	}
-	s.Graph.Rendered[activityKey{s.User}], s.Graph.Rendered[spaceActivityKey{}] = a, a.spaceActivity
+	s.Graph.Rendered[key], s.Graph.Rendered[spaceActivityKey{}] = a, a.spaceActivity
 	for _, mark := range apps.Where(a.marks, func(e *element) bool { return e.op.User == s.User }) {
 		for _, id := range apps.As[[][]byte](mark.initial("items")) {
 			if len(id) == len(apps.ID{}) {
 				a.read[apps.ID(id)] = true
 			}
 		}
+	}
+	if a.followsChat {
+		a.readInChat()
 	}
 	return a
 }
@@ -111,6 +120,8 @@ func (a *activity) derive() {
 				digests = append(digests, e)
 			case e.Name == "Notification":
 				a.marks = append(a.marks, e)
+			case e.Name == "ChatReadMarker":
+				a.chatMarkers = append(a.chatMarkers, e)
 			}
 		}
 	}

@@ -18,7 +18,7 @@ func invariants() []apps.Invariant {
 		},
 		{
 			Name: "hub-notifications", Views: []string{"view_hub"}, Check: notifiesRightly,
-			Statement: "Notifications are other users' events, and are read exactly if the user has marked them.",
+			Statement: "Notifications are other users' events, and are read exactly if the user has marked them, in the Hub or in Chat.",
 		},
 		{
 			Name: "hub-mentions", Views: []string{"view_hub"}, Check: notifiesOfMentions, AddedLater: true,

@@ -84,7 +84,10 @@ func (a *activity) followedByUser() (all []apps.ID) {
 // notifications returns the n newest notifications. From schema 5 on, unread mentions take precedence.
 func (a *activity) notifications(n int) []*event {
 	followed := a.followedByUser()
-	all := a.condensed(a.filter(func(e *event) bool { return e.op.User != a.User && a.reason(e, followed) != "" }))
+	all := a.condensed(a.filter(func(e *event) bool {
+		isSilent := e.op.User == a.User || a.followsChat && a.accompaniesMessage(e)
+		return !isSilent && a.reason(e, followed) != ""
+	}))
 	urgent := func(e *event) bool { return a.Schema() >= apps.PromiseSchema && a.mentionsUser(e) && !a.read[e.id] }
 	chosen := first(slices.Concat(apps.Where(all, urgent), slices.DeleteFunc(slices.Clone(all), urgent)), n)
 	return apps.Where(all, func(e *event) bool { return slices.Contains(chosen, e) })

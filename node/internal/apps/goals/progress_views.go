@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -32,10 +33,18 @@ func viewProgress(s *kit.Space, a kit.Args) kit.Object {
 }
 
 func (c *schedule) goal(s *kit.Space, e op.Element) kit.Object {
-	return kit.Object{
+	return withCreator(s, e, kit.Object{
 		"goal": e, "title": s.Text(e, "title"), "priority": s.Int(e, "priority", 0, maxPriority), "progress": c.progress(s, e),
 		"links": s.Links(e), "hints": s.Hints(e),
+	})
+}
+
+// withCreator adds an element's creator to its view, so that a client can offer only the changes that its user may make.
+func withCreator(s *kit.Space, e op.Element, view kit.Object) kit.Object {
+	if feature.GoalCreators.InSchema(s.Schema()) {
+		view["creator"] = s.Creator(e)
 	}
+	return view
 }
 
 // milestones shows those of the goal that a view names, or all if it names none.
@@ -45,7 +54,7 @@ func (c *schedule) milestones(s *kit.Space, a kit.Args) []kit.Object {
 		return a.Has("goal") && (!found || goal != a.Element("goal"))
 	})
 	return kit.Each(kit.Trailing(a, all), func(e op.Element) kit.Object {
-		return kit.Object{"milestone": e, "title": s.Text(e, "title"), "progress": c.progress(s, e)}
+		return withCreator(s, e, kit.Object{"milestone": e, "title": s.Text(e, "title"), "progress": c.progress(s, e)})
 	})
 }
 
@@ -79,15 +88,16 @@ func misses(finish, deadline int64) bool { return deadline > 0 && finish > deadl
 func events(s *kit.Space, some []op.Element) []any {
 	return kit.Each(some, func(e op.Element) any {
 		return s.Card("event", e, func() kit.Object {
-			return kit.Object{
+			return withCreator(s, e, kit.Object{
 				"event": e, "title": s.Text(e, "title"), "start": s.Int(e, "start", 0, maxDate), "status": s.OneOf(e, "status", planned, done),
-			}
+			})
 		})
 	})
 }
 
 func resource(s *kit.Space, e op.Element) kit.Object {
-	return withUser(s, kit.Object{"resource": e, "name": s.Text(e, "name"), "capacity": capacity(s, e)}, "user", e)
+	view := kit.Object{"resource": e, "name": s.Text(e, "name"), "capacity": capacity(s, e)}
+	return withUser(s, withCreator(s, e, view), "user", e)
 }
 
 func capacity(s *kit.Space, e op.Element) int64 { return s.Int(e, "capacity", 1, maxCapacity) }

@@ -41,7 +41,7 @@ func card(s *kit.Space, e op.Element, blocked bool) any {
 			"goal": s.SummaryOrNull(t.goal), "part_of": s.SummaryOrNull(t.parent), "owner": s.SummaryOrNull(t.owner), "event": s.SummaryOrNull(t.event),
 			"links": s.Links(e), "hints": s.Hints(e),
 		}
-		return withUser(s, view, "assignee", t.owner)
+		return withUser(s, withCreator(s, e, view), "assignee", t.owner)
 	})
 }
 

@@ -77,9 +77,10 @@ type event struct {
 	brief
 	series            *series // nil if it stands alone
 	hasNewer          bool    // in its series
-	read              bool    // when index.readChanges was readAt
+	marked            bool    // as read in the Hub, when index.readChanges was readAt
 	mention           bool    // the result of isMention when index.messageChanged was mentionAt - 1
 	readAt, mentionAt int
+	coveredBy         *chatMarker // the result of coveringMarker at readAt
 	position
 
 	op              *op.Operation
@@ -93,6 +94,7 @@ type event struct {
 	own             bool // the user is the author
 	underUsers      bool // the user created a part of the path
 	assignsUser     bool // it gives a task to the user
+	accompanies     bool // see accompaniesMessage
 
 	shown, notified kit.Slot[cbor.RawMessage]
 	notifiedAs      notice // what notified says
@@ -162,6 +164,9 @@ func (d *derivation) derive() {
 			e.target = m.To
 			e.assignsUser = d.assigns(e)
 		}
+	}
+	for _, e := range d.events {
+		e.accompanies = d.followsChat() && d.accompaniesMessage(e)
 	}
 }
 

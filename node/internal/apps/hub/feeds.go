@@ -136,7 +136,7 @@ func notificationsOf(s *kit.Space, x *index) *notifications {
 		return n
 	}
 	*n = notifications{events: n.events[:0], mentions: n.mentions[:0], topics: topics, changes: x.changes, readChanges: x.readChanges}
-	sel := selection{topics: topics, kinds: allKinds(), onlyOthers: true}
+	sel := selection{topics: topics, kinds: allKinds(), onlyOthers: true, notifies: true}
 	n.events = slices.AppendSeq(n.events, x.newest(sel, maxItems))
 	if s.Schema() >= kit.PromiseSchema {
 		sel.topics, sel.onlyUnread = topics[:1], true

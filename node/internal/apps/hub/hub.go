@@ -131,7 +131,7 @@ func markRead(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	var items []op.Element
 	for _, e := range notificationsOf(s, x).first(maxItems) {
 		named := slices.ContainsFunc(given, func(id []byte) bool { return op.Element(id) == e.id })
-		if x.read[e.id] == 0 && (named || !a.Has("items")) {
+		if !x.isRead(e) && (named || !a.Has("items")) {
 			items = append(items, e.id)
 		}
 	}

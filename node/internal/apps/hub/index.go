@@ -7,6 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -26,13 +27,15 @@ type index struct {
 	groups         groups
 	selections     int // so far; see postings.selectedIn
 	totals         totals
-	read           map[op.Element]int // how many of the user's marks name an event
-	readChanges    int                // how often read has changed
-	changes        int                // how often an event was added or removed
-	messageChanged int                // the last of those changes that may have begun or ended a mention
-	notified       notifications      // the last result of notificationsOf
-	window         []row              // the last result of newestOfAll or newestRows
-	merge          merge              // the last result of mergeOf
+	read           map[op.Element]int           // how many of the user's marks name an event
+	chatMarkers    map[op.Element][]*chatMarker // the user's, by channel, in the order of the log
+	checkpoint     *finality.Point              // the latest when readChanges was last counted
+	readChanges    int                          // how often one of those three has changed
+	changes        int                          // how often an event was added or removed
+	messageChanged int                          // the last of those changes that may have begun or ended a mention
+	notified       notifications                // the last result of notificationsOf
+	window         []row                        // the last result of newestOfAll or newestRows
+	merge          merge                        // the last result of mergeOf
 	listings       []*listing
 	rendered       []*event // in the order in which their memos were computed
 	digestIndex
@@ -40,9 +43,10 @@ type index struct {
 
 // entry is what one operation contributes.
 type entry struct {
-	events  []*event
-	read    []op.Element
-	digests []*digest
+	events      []*event
+	read        []op.Element
+	chatMarkers []*chatMarker
+	digests     []*digest
 }
 
 // topic is something that a feed can subscribe to.
@@ -89,6 +93,13 @@ func indexOf(s *kit.Space) *index {
 	x := kit.State[index](s, "activity")
 	host, log := s.Log()
 	x.update(log, host.Graph(log), s.Me)
+	if len(x.chatMarkers) == 0 {
+		return x
+	}
+	if latest := s.LatestCheckpoint(op.ID{}); latest != x.checkpoint { // it may have moved a message before a marker
+		x.checkpoint = latest
+		x.readChanges++
+	}
 	return x
 }
 
@@ -101,7 +112,7 @@ func (x *index) update(log *journal.Log, g *graph.Graph, user op.Key) {
 		*x = index{
 			log: log, graph: g, user: user, revisions: x.revisions,
 			dependents: map[op.ID][]uint32{}, postings: map[topic]*postings{}, series: map[seriesKey]*series{},
-			totals: totals{}, read: map[op.Element]int{},
+			totals: totals{}, read: map[op.Element]int{}, chatMarkers: map[op.Element][]*chatMarker{},
 		}
 	}
 	if len(revised) > 0 {
@@ -163,9 +174,11 @@ func (x *index) entryOf(number uint32) *entry {
 			})
 		case m.Type == notificationType && *x.authorOf(o) == x.user:
 			e.read = append(e.read, itemIDs(initial(o, m.Element, "items"))...)
+		case m.Type == chatMarkerType && *x.authorOf(o) == x.user && x.followsChat():
+			e.chatMarkers = append(e.chatMarkers, x.chatMarkerOf(o, number, m.Element))
 		}
 	}
-	if e.events == nil && e.read == nil && e.digests == nil {
+	if e.events == nil && e.read == nil && e.chatMarkers == nil && e.digests == nil {
 		return nil
 	}
 	return &e
@@ -219,6 +232,9 @@ func (x *index) account(e *entry, sign int) {
 		x.read[id] += sign
 		x.readChanges++
 	}
+	for _, k := range e.chatMarkers {
+		x.accountChatMarker(k, sign)
+	}
 	for _, d := range e.digests {
 		x.digests, x.stale = edit(x.digests, d, sign), true
 		x.digestChanges++
@@ -251,12 +267,14 @@ func (x *index) postingsOf(t topic) *postings {
 	return p
 }
 
-// isRead reports whether the user has marked an event as read.
+// isRead reports whether the user has marked an event as read, in the Hub or in Chat. Chat's markers leave out an edit that
+// begins a mention, since the user may not have looked at that message again.
 func (x *index) isRead(e *event) bool {
 	if e.readAt != x.readChanges {
-		e.read, e.readAt = x.read[e.id] > 0, x.readChanges
+		e.marked, e.coveredBy, e.readAt = x.read[e.id] > 0, x.coveringMarker(e), x.readChanges
 	}
-	return e.read
+	isNewMention := e.kind == nodeUpdated && x.isMention(e)
+	return e.marked || e.coveredBy != nil && !isNewMention
 }
 
 func (e *event) topics() []topic {

@@ -11,6 +11,7 @@ type selection struct {
 	kinds      []eventKind
 	onlyOthers bool
 	onlyUnread bool
+	notifies   bool      // it leaves out the events that accompany a message
 	before     *position // nil for no bound
 }
 
@@ -121,7 +122,7 @@ func (m merge) settle() {
 // selects reports whether the current selection has an event that one of its postings lists.
 func (x *index) selects(sel selection, r *row) bool {
 	e := r.event
-	if sel.onlyUnread && x.isRead(e) {
+	if sel.notifies && e.accompanies || sel.onlyUnread && x.isRead(e) {
 		return false
 	}
 	if r.mentionsUser && !x.isMention(e) {

@@ -1,0 +1,24 @@
+package truth
+
+import "github.com/lifegraph-os/lgos-sim/internal/released"
+
+// The defects of the applications' views.
+const (
+	NotifiesOfReadMessages Gap = "notifies-of-read-messages"
+	OmitsCreators          Gap = "omits-creators"
+)
+
+func viewDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V04, released.V05} {
+		rows = append(rows, KnownGap{
+			Gap: NotifiesOfReadMessages, Build: build, FixedIn: "after " + released.V05,
+			What:    "keeps a message unread in the Hub after Chat has marked it, and also notifies of its thread and attachments",
+			Instead: "A notification is read exactly if the Hub has marked it.",
+		}, KnownGap{
+			Gap: OmitsCreators, Build: build, FixedIn: "after " + released.V05,
+			What:    "does not show who created a task, goal, milestone, event or resource",
+			Instead: "Its views of Goals have all other fields.",
+		})
+	}
+	return rows
+}

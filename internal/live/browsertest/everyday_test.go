@@ -27,7 +27,8 @@ func TestScreens(t *testing.T) {
 	run(t, "screens.mjs")
 }
 
-// TestComfort uses each section on a phone, and checks rooms' titles, the count of new replies and keys on request.
+// TestComfort has a user join on a phone with a slow link. It uses each section on a phone, and checks rooms' titles, the counts
+// of what is unread, keys on request, and that the page says when it shows only a part of the space.
 func TestComfort(t *testing.T) {
 	slow.Skip(t)
 	run(t, "comfort.mjs")

@@ -4,7 +4,9 @@ import { hex } from "./bytes.ts";
 import { Ringing } from "./call/ringing.tsx";
 import { resumeAttaching } from "./chat/unsent.ts";
 import { Locate } from "./elements.tsx";
+import { IncompleteBanner } from "./incomplete.tsx";
 import { namer, useNames } from "./names.ts";
+import { NameBanner } from "./members/naming.tsx";
 import { LeftBehindNotice } from "./members/upgrade.tsx";
 import { useRoomTitles } from "./messenger/channels.tsx";
 import { Outside } from "./outside.tsx";
@@ -79,6 +81,8 @@ function Running({ client, status }: { client: Client; status: Status }) {
   return (
     <SpaceContext.Provider value={space}>
       <StallBanner status={status} />
+      <IncompleteBanner partial={access.partial === true} />
+      <NameBanner />
       <div class="shell">
         <Sidebar title={access.space.title || client.spaceName} status={status} sections={sections} current={section} />
         <main>

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { Client, Status } from "../src/client.ts";
 import { setOffload } from "./agents/offload.ts";
 import { hex } from "./bytes.ts";
+import { type Backlog, CatchingUp, readBacklog } from "./incomplete.tsx";
 import { usePolling } from "./polling.ts";
 import { Connection, Joining, NoRole, OtherSpaces, Screen, Starting, Unreachable } from "./screens.tsx";
 import { explain } from "./state.ts";
@@ -40,9 +41,11 @@ async function deleteCopy(client: Client): Promise<void> {
 
 export function Outside({ client, status, joining }: { client: Client; status: Status; joining: boolean }) {
   const [view, setView] = useState<{ removal?: Removal }>();
+  const [backlog, setBacklog] = useState<Backlog>();
   const [failure, setFailure] = useState<string>();
   const poll = async (signal: AbortSignal) => {
     const now: { removal?: Removal } = await client.read("view_finality").catch(() => ({})); // an older node lacks the view
+    setBacklog(await readBacklog(client).catch(() => undefined));
     setView(now);
     const isCertain = await isCertainlyUnlinked(client, now.removal);
     if (isCertain && !signal.aborted) await deleteCopy(client).catch((error) => setFailure(explain(error)));
@@ -50,6 +53,7 @@ export function Outside({ client, status, joining }: { client: Client; status: S
   usePolling(pollMs, () => poll, [client]);
   if (!view) return <Starting />;
   if (!view.removal) {
+    if (backlog) return <CatchingUp client={client} backlog={backlog} />;
     const Waiting = joining ? Joining : status.beacon ? NoRole : Unreachable;
     return <Waiting client={client} status={status} />;
   }

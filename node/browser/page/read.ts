@@ -45,7 +45,7 @@ export function useRead<T>(view: string, fields: Fields | undefined): T | undefi
 }
 
 /** Is useRead for a view that the tab's node release may lack. */
-export function useOptional<T>(view: string, fields: Fields): T | undefined {
+export function useOptional<T>(view: string, fields: Fields | undefined): T | undefined {
   return useSubscription(view, fields, true).body as T | undefined;
 }
 

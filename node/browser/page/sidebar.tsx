@@ -1,7 +1,9 @@
 import { useEffect } from "preact/hooks";
 import type { Status } from "../src/client.ts";
+import { useUnreadNotifications } from "./hub/unread.ts";
 import { Icon, type IconName } from "./icons.tsx";
 import { PhoneMenu } from "./layout.tsx";
+import { useUnnamed } from "./members/naming.tsx";
 import { unreadBySection, useChannels } from "./messenger/channels.tsx";
 import { Connection } from "./screens.tsx";
 import { useKeyAtRisk } from "./settings/recovery.tsx";
@@ -20,14 +22,16 @@ const keyAtRisk = "This browser may delete your key. Save a recovery file.";
 
 export function Sidebar(props: { title: string; status: Status; sections: readonly Entry[]; current?: Entry }) {
   const { title, status, sections, current } = props;
-  const { me, client, role, canWrite, members, isMe, nameOf } = useSpace();
-  const unreadIn: Partial<Record<IconName, number>> = unreadBySection(useChannels());
-  const unread = (unreadIn.chat ?? 0) + (unreadIn.messenger ?? 0);
+  const { me, client, role, nameOf } = useSpace();
+  const messages = unreadBySection(useChannels());
+  const notifications = useUnreadNotifications();
+  const unreadIn: Partial<Record<IconName, number>> = { ...messages, hub: notifications.all };
+  const unread = messages.chat + messages.messenger + notifications.besideMessages;
   useEffect(() => {
     document.title = `${unread > 0 ? `(${unread}) ` : ""}${current ? `${current.label} · ` : ""}${title}`;
   }, [unread, current, title]);
   const atRisk = useKeyAtRisk(client);
-  const unnamed = canWrite && members.some((member) => isMe(member.user) && member.name === "");
+  const unnamed = useUnnamed();
   const link = ({ name, label }: Entry) => (
     <a
       key={name}

@@ -68,7 +68,7 @@ export function StallBanner({ status }: { status: Status }) {
     if (accepted?.body.unknown) report("resume confirming", "too few servers answered, or this browser has yet to catch up; try again");
   };
   return (
-    <aside class="stall-banner" aria-label="Server problem">
+    <aside class="banner" aria-label="Server problem">
       <div>
         <p role="alert">
           <strong>{words[stall]}</strong> You can keep working, but invitations and erasing wait, and new changes can still be undone.{" "}

@@ -68,14 +68,20 @@ export function useStatus(client: Client): Status | undefined {
   return status;
 }
 
+/** What every view has. `partial` marks one from an excerpt, which lacks some of the others' work. */
+interface Reply {
+  role: Role;
+  partial?: true;
+}
+
 /** Returns a view's latest reply, which has only `role` for a user without one. */
-export function useReply<V extends keyof Views>(client: Client, view: V, fields: Fields): (Views[V] & { role: Role }) | undefined {
+export function useReply<V extends keyof Views>(client: Client, view: V, fields: Fields): (Views[V] & Reply) | undefined {
   const [body, setBody] = useState<Fields>();
   useLayoutEffect(
     () => client.subscribe(view, fields, setBody, (denial) => report("load this view", denial)),
     [client, view, JSON.stringify(fields)],
   );
-  return body as (Views[V] & { role: Role }) | undefined;
+  return body as (Views[V] & Reply) | undefined;
 }
 
 /** Returns a view, or nothing until it has arrived. After a change of the fields it returns the old one until then. */

@@ -1,5 +1,5 @@
-// What the user has typed or chosen in a space and not sent yet. Texts are in localStorage, whose writes cannot be overtaken by a
-// reload, and files in IndexedDB.
+// What the user has typed or chosen in a space and not sent yet, and what was last open. Texts are in localStorage, whose writes
+// cannot be overtaken by a reload, and files in IndexedDB.
 
 import { fromBase64, toHex } from "./bytes.ts";
 import { completionOf, openDatabase, resultOf } from "./idb.ts";

@@ -10,7 +10,7 @@ import { decodeFields, encodeFields } from "./values.ts";
 const incrementalViews = new Set(["watch_text"]);
 
 /** Views that are large and change with every keystroke. Their subscriptions get patches. */
-const patchedViews = new Set(["view_document", "view_documents"]);
+const patchedViews = new Set(["view_document", "view_documents", "view_hub"]);
 
 /** How often the node is asked about the writes of earlier boots, while some are not durable. */
 const storagePollMs = 500;

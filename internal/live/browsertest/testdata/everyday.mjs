@@ -62,7 +62,7 @@ async function drafts(_, bob) {
   await hasValue(bob.role('textbox', 'Your comment'), 'Half a comment');
   await bob.press('Cancel');
   const kept = await bob.page.evaluate(() => Object.keys(localStorage).filter(key => key.startsWith('lgos-draft')).map(key => key.split(' ')[2]));
-  assert.deepEqual(kept, ['answer'], 'what was sent or cancelled is no draft');
+  assert.deepEqual(kept.filter(kind => kind !== 'opened'), ['answer'], 'what was sent or cancelled is no draft');
 }
 
 async function uploadsResume(ann, bob) {

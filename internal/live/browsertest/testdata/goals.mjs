@@ -45,10 +45,8 @@ async function createPlan(ann, bob) {
 
   // A denied change is explained, and the field shows what the node has.
   await bob.press('Open goal');
-  await fill(details(bob), 'Title', 'Mine');
-  await bob.page.getByRole('alert').getByText(/^Could not change the goal: only the creator/).waitFor();
-  await becomes('the title is back', () => field(details(bob), 'Title').inputValue(), 'Launch the site');
-  await bob.press('Dismiss');
+  await details(bob).getByText('Only its creator or an admin can change or delete this goal.').waitFor();
+  assert.equal(await details(bob).locator('input:read-write, select:enabled').count(), 0);
 }
 
 async function editTogether(ann, bob) {
@@ -193,7 +191,7 @@ async function deletions(ann, bob) {
   await becomes('its milestone is gone', () => field(details(bob), 'Milestone').locator('option').allTextContents(), ['None']);
 
   await makeGuest(ann, 'Bob');
-  await bob.role('button', 'Delete the task').waitFor({state: 'detached'});
+  await details(bob).getByText('Each change is saved at once.').waitFor({state: 'detached'});
   assert.equal(await details(bob).locator('input:read-write, select:enabled').count(), 0);
 }
 

@@ -65,7 +65,6 @@ async function dashboard(ann, bob) {
   await until('Bob has read the channel', async () => (await bob.page.title()).startsWith('Chat'));
   await bob.go('Hub');
   await card(bob, 'Unread').getByText('You have read everything').waitFor();
-  await bob.press('Mark all as read');
   await mention.waitFor({state: 'detached'});
 }
 

@@ -115,9 +115,7 @@ async function board(ann, bob) {
   await ann.keyboard.press('ArrowLeft'); // the focus has followed the task
   await task(ann, 'To do').waitFor();
   await task(bob, 'To do').hover();
-  await find(task(bob, 'To do'), 'button', 'Delete task').click();
-  assert.match(await bob.getByRole('alert').textContent(), /^Could not delete the task: only the creator/);
-  await find(bob, 'button', 'Dismiss').click();
+  assert.equal(await find(task(bob, 'To do'), 'button', 'Delete task').count(), 0);
 }
 
 async function importFiles(ann, bob) {

@@ -15,12 +15,26 @@ export function watchTransports() {
     sessionStorage.cutOff = on;
     if (!on) waiting.splice(0).forEach(pass => pass());
   };
+  // The downlink's rate, if it has one, also outlasts a reload.
+  let downlink = Promise.resolve();
+  const delay = (transport, data, bytesPerSecond) => {
+    downlink = downlink.then(async () => {
+      await new Promise(resume => setTimeout(resume, 1000 * data.byteLength / bytesPerSecond));
+      transport.dispatchEvent(new MessageEvent('message', {data}));
+    });
+  };
   const count = (transport, counters) => {
     transport.addEventListener('message', event => {
       const {data} = event;
       if (cutOff) {
         event.stopImmediatePropagation();
         waiting.push(() => transport.dispatchEvent(new MessageEvent('message', {data})));
+        return;
+      }
+      const bytesPerSecond = event.isTrusted && location.protocol === 'http:' && Number(sessionStorage.downlink);
+      if (bytesPerSecond) {
+        event.stopImmediatePropagation();
+        delay(transport, data, bytesPerSecond);
         return;
       }
       counters.received += data.byteLength;
@@ -59,6 +73,9 @@ export function watchTransports() {
 
 /** Holds back all messages to and from a page, or lets them pass again. */
 export const setOffline = (page, offline) => page.evaluate(on => globalThis.transports.cutOff(on), offline);
+
+/** Limits the rate at which a page receives messages. 0 ends the limit. */
+export const setDownlink = (page, bytesPerSecond) => page.evaluate(rate => { sessionStorage.downlink = rate; }, bytesPerSecond);
 
 /**
  * Returns what a page has sent and received since it was loaded. `channels` and `signaling` count messages and their bytes.

@@ -5,11 +5,12 @@ import { firstElement, hex } from "../bytes.ts";
 import { keepDraft } from "../drafts.ts";
 import { readFileLimits } from "../files.ts";
 import { Icon } from "../icons.tsx";
+import { submits } from "../keyboard.ts";
 import { MentionField } from "../mentions/field.tsx";
 import { usersIn } from "../mentions/names.ts";
 import { report, Shared, useSpace, useWrite } from "../state.ts";
 import { count, IconButton, size, submitTo } from "../widgets.tsx";
-import { fits, submits } from "./text.ts";
+import { fits } from "./text.ts";
 import { attachAll, changeUnsent, nameOf, newUnsent, unsentFiles } from "./unsent.ts";
 
 export type Delivery = "sent" | "durable";
@@ -180,7 +181,8 @@ export function Composer({ channel, thread, placeholder, onSend }: Props) {
           void send();
         }}
       />
-      <button class="icon-button primary" aria-label="Send" title="Send">
+      {/* The text keeps the focus, so that a phone's keyboard stays open. */}
+      <button class="icon-button primary" aria-label="Send" title="Send" onMouseDown={(event) => event.preventDefault()}>
         <Icon name="send" />
       </button>
     </form>

@@ -5,6 +5,7 @@ import { keepDraft, useDraft } from "../drafts.ts";
 import { ElementLink, nounOf } from "../elements.tsx";
 import { isTypingElsewhere } from "../focus.ts";
 import { Icon } from "../icons.tsx";
+import { submits } from "../keyboard.ts";
 import { MentionField } from "../mentions/field.tsx";
 import { usersIn } from "../mentions/names.ts";
 import { same, useStable } from "../read.ts";
@@ -15,7 +16,7 @@ import { Avatar, IconButton, Linked, submitTo } from "../widgets.tsx";
 import { AttachedFile } from "./attachments.tsx";
 import { type Delivery, textForFiles } from "./composer.tsx";
 import { ReactionPicker, Reactions } from "./reactions.tsx";
-import { fits, submits } from "./text.ts";
+import { fits } from "./text.ts";
 import { type ChatMessage, type Link, startedFrom } from "./views.ts";
 
 const maxLinks = 8;

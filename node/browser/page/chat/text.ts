@@ -16,6 +16,3 @@ export function excerpt(text: string, most: number): string {
   const letters = [...text.replace(/\s+/g, " ").trim()];
   return letters.length > most ? `${letters.slice(0, most - 1).join("").trimEnd()}…` : letters.join("");
 }
-
-/** Reports whether a key sends what was typed. Shift+Enter begins a line, and an input method has its own Enter. */
-export const submits = (event: KeyboardEvent): boolean => event.key === "Enter" && !event.shiftKey && !event.isComposing;

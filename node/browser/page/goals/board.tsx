@@ -5,6 +5,7 @@ import { useSpace, useWrite } from "../state.ts";
 import { useDeletion } from "../trash/deletion.tsx";
 import { count, Creator, IconButton } from "../widgets.tsx";
 import { formatEnd } from "./days.ts";
+import { useManageable } from "./editing.tsx";
 import { isOverdue, priorities, statusNames, useScope } from "./plan.ts";
 import type { Card, Column } from "./views.ts";
 
@@ -103,6 +104,7 @@ function TaskCard(props: { card: Card; stage: Stage; move: (to?: Stage) => void;
   const { canWrite } = useSpace();
   const write = useWrite();
   const discard = useDeletion();
+  const manageable = useManageable(props.card);
   const { opened, open } = useScope();
   const { task, title, priority } = props.card;
   const [left, right] = neighbours[props.stage];
@@ -152,7 +154,7 @@ function TaskCard(props: { card: Card; stage: Stage; move: (to?: Stage) => void;
           <span class="actions">
             {left && <IconButton icon="left" label={`Move to ${stageNames[left]}`} onClick={() => props.move(left)} />}
             {right && <IconButton icon="right" label={`Move to ${stageNames[right]}`} onClick={() => props.move(right)} />}
-            <IconButton icon="trash" label="Delete task" onClick={remove} />
+            {manageable && <IconButton icon="trash" label="Delete task" onClick={remove} />}
           </span>
         )}
       </div>

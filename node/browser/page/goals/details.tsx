@@ -6,12 +6,12 @@ import { CheckField, NumberField, TitleField } from "../records/fields.tsx";
 import { routeTo, useSpace } from "../state.ts";
 import { useDeletion } from "../trash/deletion.tsx";
 import { IconButton } from "../widgets.tsx";
-import { DayField, DeadlineField, type Kind, PriorityField, useUpdate } from "./editing.tsx";
+import { DayField, DeadlineField, type Kind, PriorityField, useManageable, useUpdate } from "./editing.tsx";
 import { useScope } from "./plan.ts";
 import { TaskForm } from "./task.tsx";
-import type { Column, Goal, Milestone, PlanEvent, Resource } from "./views.ts";
+import type { Column, Created, Goal, Milestone, PlanEvent, Resource } from "./views.ts";
 
-interface Found {
+interface Found extends Created {
   kind: Kind;
   id: Uint8Array;
   title: string;
@@ -24,16 +24,17 @@ function useFound(element: string, columns: Column[]): Found | undefined {
   const { plan } = useScope();
   const is = (id: Uint8Array) => hex(id) === element;
   const card = plan.cards.get(element) ?? columns.flatMap(({ cards }) => cards).find(({ task }) => is(task));
-  if (card) return { kind: "task", id: card.task, title: card.title, form: <TaskForm card={card} /> };
+  if (card) return { kind: "task", creator: card.creator, id: card.task, title: card.title, form: <TaskForm card={card} /> };
   const goal = plan.goals.find(({ goal }) => is(goal));
-  if (goal) return { kind: "goal", id: goal.goal, title: goal.title, form: <GoalForm goal={goal} /> };
+  if (goal) return { kind: "goal", creator: goal.creator, id: goal.goal, title: goal.title, form: <GoalForm goal={goal} /> };
   const milestone = plan.timeline.milestones.find(({ milestone }) => is(milestone));
-  if (milestone) return { kind: "milestone", id: milestone.milestone, title: milestone.title, form: <MilestoneForm milestone={milestone} /> };
+  if (milestone) return { kind: "milestone", creator: milestone.creator, id: milestone.milestone, title: milestone.title, form: <MilestoneForm milestone={milestone} /> };
   const event = plan.events.find(({ event }) => is(event));
-  if (event) return { kind: "event", id: event.event, title: event.title, form: <EventForm event={event} /> };
+  if (event) return { kind: "event", creator: event.creator, id: event.event, title: event.title, form: <EventForm event={event} /> };
   const resource = plan.resources.find(({ resource }) => is(resource));
   if (!resource) return undefined;
-  return { kind: "resource", id: resource.resource, title: resource.user ? nameOf(resource.user) : resource.name, form: <ResourceForm resource={resource} /> };
+  const title = resource.user ? nameOf(resource.user) : resource.name;
+  return { kind: "resource", creator: resource.creator, id: resource.resource, title, form: <ResourceForm resource={resource} /> };
 }
 
 const afterDeletion: Record<Kind, string> = {
@@ -45,9 +46,10 @@ const afterDeletion: Record<Kind, string> = {
 };
 
 export function Details({ element, columns, close }: { element: string; columns: Column[]; close: () => void }) {
-  const { canWrite, isAdmin } = useSpace();
+  const { canWrite } = useSpace();
   const discard = useDeletion();
   const found = useFound(element, columns);
+  const manageable = useManageable(found);
   const panel = useRef<HTMLElement>(null);
   useLayoutEffect(() => panel.current?.focus(), []);
 
@@ -70,10 +72,10 @@ export function Details({ element, columns, close }: { element: string; columns:
         {found ? found.form : <p class="muted">This was deleted, or has not arrived yet.</p>}
         {found && canWrite && (
           <>
-            <button type="button" class="record-delete" onClick={() => void remove(found)}>{`Delete the ${found.kind}`}</button>
+            {manageable && <button type="button" class="record-delete" onClick={() => void remove(found)}>{`Delete the ${found.kind}`}</button>}
             <small class="muted">
-              Each change is saved at once.
-              {!isAdmin && ` Only its creator or an admin can ${found.kind === "task" ? "delete" : "change or delete"} this ${found.kind}.`}
+              {(manageable || found.kind === "task") && "Each change is saved at once."}
+              {!manageable && ` Only its creator or an admin can ${found.kind === "task" ? "delete" : "change or delete"} this ${found.kind}.`}
             </small>
           </>
         )}
@@ -83,25 +85,25 @@ export function Details({ element, columns, close }: { element: string; columns:
 }
 
 function GoalForm({ goal }: { goal: Goal }) {
-  const readOnly = !useSpace().canWrite;
+  const readOnly = !useManageable(goal);
   const update = useUpdate("goal", goal.goal);
   return (
     <div class="record-fields">
       <TitleField label="Title" value={goal.title} readOnly={readOnly} save={(title) => update({ title })} />
-      <PriorityField priority={goal.priority} update={update} />
-      <DeadlineField deadline={goal.progress.deadline} update={update} />
+      <PriorityField priority={goal.priority} readOnly={readOnly} update={update} />
+      <DeadlineField deadline={goal.progress.deadline} readOnly={readOnly} update={update} />
     </div>
   );
 }
 
 function MilestoneForm({ milestone }: { milestone: Milestone }) {
-  const readOnly = !useSpace().canWrite;
+  const readOnly = !useManageable(milestone);
   const update = useUpdate("milestone", milestone.milestone);
   return (
     <>
       <div class="record-fields">
         <TitleField label="Title" value={milestone.title} readOnly={readOnly} save={(title) => update({ title })} />
-        <DeadlineField deadline={milestone.progress.deadline} update={update} />
+        <DeadlineField deadline={milestone.progress.deadline} readOnly={readOnly} update={update} />
       </div>
       <p class="muted">To add a task, open it and choose this milestone.</p>
     </>
@@ -109,13 +111,13 @@ function MilestoneForm({ milestone }: { milestone: Milestone }) {
 }
 
 function EventForm({ event }: { event: PlanEvent }) {
-  const readOnly = !useSpace().canWrite;
+  const readOnly = !useManageable(event);
   const update = useUpdate("event", event.event);
   return (
     <>
       <div class="record-fields">
         <TitleField label="Title" value={event.title} readOnly={readOnly} save={(title) => update({ title })} />
-        <DayField label="Date" day={event.start} save={(start) => update({ start })} />
+        <DayField label="Date" day={event.start} readOnly={readOnly} save={(start) => update({ start })} />
         <CheckField label="It has happened" value={event.status === "done"} readOnly={readOnly} save={(done) => update({ status: done ? "done" : "planned" })} />
       </div>
       <p class="muted">A task that waits for this event starts no earlier than its date.</p>
@@ -124,8 +126,8 @@ function EventForm({ event }: { event: PlanEvent }) {
 }
 
 function ResourceForm({ resource }: { resource: Resource }) {
-  const { canWrite, nameOf } = useSpace();
-  const readOnly = !canWrite;
+  const { nameOf } = useSpace();
+  const readOnly = !useManageable(resource);
   const update = useUpdate("resource", resource.resource);
   return (
     <div class="record-fields">

@@ -31,10 +31,10 @@ export function TaskForm({ card }: { card: Card }) {
         <SelectField label="Status" value={card.status} readOnly={readOnly} save={(status) => update({ status })}>
           {options(Object.entries(statusNames))}
         </SelectField>
-        <PriorityField priority={card.priority} update={update} />
+        <PriorityField priority={card.priority} readOnly={readOnly} update={update} />
         <NumberField label="Estimate, days" max={maxDays} value={card.estimate} readOnly={readOnly} save={(estimate) => update({ estimate })} />
         <NumberField label="Spent, days" max={maxDays} value={card.spent} readOnly={readOnly} save={(spent) => update({ spent })} />
-        <DeadlineField deadline={card.deadline} update={update} />
+        <DeadlineField deadline={card.deadline} readOnly={readOnly} update={update} />
         <AssigneeField card={card} />
         <ElementField label="Goal" current={card.goal} choices={plan.goals.map(({ goal, title }) => [goal, title])} save={move} />
         <ElementField

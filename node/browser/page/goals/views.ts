@@ -14,7 +14,12 @@ export interface Progress {
   late: boolean;
 }
 
-export interface Goal {
+/** An older node release does not say who created an element. */
+export interface Created {
+  creator?: Uint8Array;
+}
+
+export interface Goal extends Created {
   goal: Uint8Array;
   title: string;
   priority: number;
@@ -23,20 +28,20 @@ export interface Goal {
   hints: Hint[];
 }
 
-export interface Milestone {
+export interface Milestone extends Created {
   milestone: Uint8Array;
   title: string;
   progress: Progress;
 }
 
-export interface PlanEvent {
+export interface PlanEvent extends Created {
   event: Uint8Array;
   title: string;
   start: number;
   status: "planned" | "done";
 }
 
-export interface Resource {
+export interface Resource extends Created {
   resource: Uint8Array;
   name: string;
   capacity: number;
@@ -53,7 +58,7 @@ export interface Load extends Resource {
 
 export type Status = "todo" | "doing" | "done";
 
-export interface Card {
+export interface Card extends Created {
   task: Uint8Array;
   title: string;
   status: Status;

@@ -1,11 +1,12 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { firstElement, hex } from "../bytes.ts";
 import "../chat/chat.css";
 import { useStandings } from "../chat/channel-settings.tsx";
 import { type Aside, Conversation } from "../chat/conversation.tsx";
 import { Locate } from "../elements.tsx";
-import { oneColumn, Split } from "../layout.tsx";
+import { Split } from "../layout.tsx";
 import { ChannelMark, type ListedChannel, useChannels } from "../messenger/channels.tsx";
+import { useOpened } from "../opened.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Badge, Creator, Empty } from "../widgets.tsx";
 
@@ -20,12 +21,7 @@ export function Chat({ element }: { element: string }) {
   const current = channels.filter(({ channel }) => !standingOf(channel).archived);
   const archived = channels.filter(({ channel }) => standingOf(channel).archived);
   const [showsArchived, setShowsArchived] = useState(false);
-  const byDefault = oneColumn.use() ? undefined : (current.at(0) ?? channels.at(0));
-  const open = element ? channels.find(({ channel }) => hex(channel) === element) : byDefault;
-  useEffect(() => {
-    // Another user's new channel must not replace the one that opened by itself.
-    if (open && !element) location.replace(routeTo("chat", open.channel));
-  }, [open, element]);
+  const open = useOpened({ section: "chat", element, items: channels, idOf: ({ channel }) => channel, fallback: current.at(0) ?? channels.at(0) });
 
   const create = async (name: string) => {
     const accepted = await write("create the channel", "create_channel", { name });

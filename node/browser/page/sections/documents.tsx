@@ -1,8 +1,8 @@
-import { useEffect } from "preact/hooks";
 import { firstElement, hex } from "../bytes.ts";
 import { OpenDocument } from "../editor/document.tsx";
 import { Icon } from "../icons.tsx";
-import { oneColumn, Split } from "../layout.tsx";
+import { Split } from "../layout.tsx";
+import { useOpened } from "../opened.ts";
 import { routeTo, useSpace, useView, useWrite } from "../state.ts";
 import { Creator, Empty } from "../widgets.tsx";
 
@@ -11,12 +11,7 @@ export function Documents({ element }: { element: string }) {
   const write = useWrite();
   const view = useView("view_documents", { limit: 1000 });
   const documents = view?.documents.toReversed() ?? [];
-  const byDefault = oneColumn.use() ? undefined : documents.at(0);
-  const open = element ? documents.find((card) => hex(card.document) === element) : byDefault;
-  useEffect(() => {
-    // Another user's new document must not replace the one that opened by itself.
-    if (open && !element) location.replace(routeTo("documents", open.document));
-  }, [open, element]);
+  const open = useOpened({ section: "documents", element, items: documents, idOf: ({ document }) => document, fallback: documents.at(0) });
 
   const create = async (title: string) => {
     const accepted = await write("create the document", "create_document", { title });

@@ -3,6 +3,7 @@ import { Dashboard } from "../hub/dashboard.tsx";
 import { Feeds } from "../hub/feeds.tsx";
 import "../hub/hub.css";
 import { condensed, Items } from "../hub/items.tsx";
+import { hubFields, unreadOf } from "../hub/unread.ts";
 import type { HubView } from "../hub/views.ts";
 import { useSpace, useView, useWrite } from "../state.ts";
 import { Badge, Sheet, Tabs } from "../widgets.tsx";
@@ -17,7 +18,7 @@ const shownAtFirst = { notifications: 4, activity: 12 };
 
 /** The element is a feed, or a tab. */
 export function Hub({ element }: { element: string }) {
-  const hub = useView("view_hub", { limit: 100 });
+  const hub = useView("view_hub", hubFields);
   return (
     <Sheet title="Hub" about="What is happening in this space, and what needs you." wide>
       <Tabs label="Parts of the Hub" section="hub" current={element && "feeds"} tabs={tabs} />
@@ -29,7 +30,7 @@ export function Hub({ element }: { element: string }) {
 function Overview({ hub }: { hub: HubView }) {
   const { canWrite } = useSpace();
   const write = useWrite();
-  const unread = condensed(hub.notifications.filter(({ read }) => !read));
+  const unread = unreadOf(hub.notifications);
   const mentionsFirst = unread.toSorted((a, b) => Number(b.reason === "mention") - Number(a.reason === "mention"));
   return (
     <>

@@ -1,12 +1,12 @@
-import { useEffect } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { Icon, type IconName } from "../icons.tsx";
-import { oneColumn, Split } from "../layout.tsx";
+import { Split } from "../layout.tsx";
 import { Devices } from "../messenger/devices.tsx";
 import { NewRoom } from "../messenger/new-room.tsx";
 import { RoomPane } from "../messenger/room.tsx";
 import { Search } from "../messenger/search.tsx";
 import { maxListed } from "../messenger/views.ts";
+import { useOpened } from "../opened.ts";
 import { routeTo, useSpace, useView } from "../state.ts";
 import { Badge, Empty } from "../widgets.tsx";
 import "../messenger/messenger.css";
@@ -23,12 +23,7 @@ export function Messenger({ element }: { element: string }) {
   const overview = useView("view_rooms", { limit: maxListed });
   const inbox = useView("view_inbox", { limit: maxListed });
   const rooms = overview?.rooms ?? [];
-  const byDefault = oneColumn.use() ? undefined : rooms.at(0);
-  const open = element ? rooms.find(({ room }) => hex(room) === element) : byDefault;
-  useEffect(() => {
-    // Another user's new room must not replace the one that opened by itself.
-    if (open && !element) location.replace(routeTo("messenger", open.room));
-  }, [open, element]);
+  const open = useOpened({ section: "messenger", element, items: rooms, idOf: ({ room }) => room, fallback: rooms.at(0) });
 
   const unread = new Map(inbox?.channels.map(({ channel, unread }) => [hex(channel), unread]));
   const links = rooms.map((r) => (

@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { utf8Length } from "../../bytes.ts";
 import { useDraft } from "../../drafts.ts";
 import { isTypingElsewhere } from "../../focus.ts";
+import { submits } from "../../keyboard.ts";
 import { MentionField } from "../../mentions/field.tsx";
 import { report, useSpace } from "../../state.ts";
 import { beginDraft, type Draft, setDraft, useWorkspace } from "../workspace.ts";
@@ -34,7 +35,7 @@ interface TextFormProps {
   close: () => void;
 }
 
-/** A field that takes the focus. Enter sends it, Shift+Enter starts a line, and Escape closes it. */
+/** A field that takes the focus. It is sent like a message, and Escape closes it. */
 export function TextForm(props: TextFormProps) {
   const { name, mentions, label, action, initial = "", most = maxRemark, accepts = (text) => text.trim() !== "", send, close } = props;
   const [text, setText] = useDraft(name, initial);
@@ -58,10 +59,11 @@ export function TextForm(props: TextFormProps) {
     if (done) finish();
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.isComposing || (event.key !== "Escape" && (event.key !== "Enter" || event.shiftKey))) return;
+    const closes = event.key === "Escape" && !event.isComposing;
+    if (!closes && !submits(event)) return;
     event.preventDefault();
     event.stopPropagation();
-    if (event.key === "Escape") finish();
+    if (closes) finish();
     else void submit();
   };
   return (

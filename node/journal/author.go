@@ -78,7 +78,7 @@ func (j *Journal) AuthorAt(version []op.ID, space op.SpaceID, d *op.Draft, reque
 		renewal = b.Renewal(l)
 	}
 	var err error
-	if h.Deps, err = l.deps(version, renewal, d); err != nil {
+	if h.Deps, err = j.deps(l, version, renewal, d); err != nil {
 		return op.ID{}, err
 	}
 	for _, id := range h.Deps {
@@ -131,7 +131,7 @@ func (j *Journal) commitLocal(p *pendingOp, out *step.Effects) {
 
 // deps returns the parents other than prev, ascending: the given version, or else the heads. It omits those that the
 // local chain already refers to, since prev covers them.
-func (l *Log) deps(version, renewal []op.ID, d *op.Draft) (deps []op.ID, err error) {
+func (j *Journal) deps(l *Log, version, renewal []op.ID, d *op.Draft) (deps []op.ID, err error) {
 	from := version
 	if version == nil {
 		from = l.Heads()
@@ -151,7 +151,7 @@ func (l *Log) deps(version, renewal []op.ID, d *op.Draft) (deps []op.ID, err err
 		if version != nil {
 			return nil, ErrVersion
 		}
-		deps = l.chooseDeps(deps, append(renewal, d.Named()...)) // the rest remain heads for the next operation
+		deps = j.chooseDeps(l, deps, append(renewal, d.Named()...)) // the rest remain heads for the next operation
 	}
 	if len(deps) == 0 && l.local.seq == 0 {
 		return nil, ErrVersion
@@ -162,8 +162,9 @@ func (l *Log) deps(version, renewal []op.ID, d *op.Draft) (deps []op.ID, err err
 // chooseDeps selects op.MaxDeps of the heads and returns them ascending. In order of priority, it takes:
 //   - for each operation in named, the first head that is that operation or descends from it;
 //   - a head with the greatest clock, or the new operation could lose to its author's writes from an earlier boot (I6);
+//   - heads that follow the rights operations, or the new operation could be refused although its author has the right;
 //   - the newest heads.
-func (l *Log) chooseDeps(heads, named []op.ID) []op.ID {
+func (j *Journal) chooseDeps(l *Log, heads, named []op.ID) []op.ID {
 	var tops []uint32
 	for _, id := range heads {
 		i, _ := l.index.find(id, l.Entries)
@@ -187,8 +188,12 @@ func (l *Log) chooseDeps(heads, named []op.ID) []op.ID {
 	}
 	slices.Reverse(tops)
 	latest := slices.MaxFunc(tops, func(a, b uint32) int { return cmp.Compare(l.Op(a).Clock, l.Op(b).Clock) })
+	chosen = append(chosen, latest)
+	if c, ok := j.authorizer.(HeadChooser); ok {
+		chosen = append(chosen, c.HeadsWithRights(l, l.local.identity, tops)...)
+	}
 	deps := make([]op.ID, 0, op.MaxDeps)
-	for _, i := range append(append(chosen, latest), tops...) {
+	for _, i := range append(chosen, tops...) {
 		if id := l.Entries[i].Op.ID; len(deps) < op.MaxDeps && !slices.Contains(deps, id) {
 			deps = append(deps, id)
 		}

@@ -30,6 +30,13 @@ type Bursar interface {
 	Affords(l *Log, e *Entry, pending []*op.Operation) bool
 }
 
+// HeadChooser is a Judge that knows which heads an operation should follow, if it cannot follow all.
+type HeadChooser interface {
+	// HeadsWithRights returns those of the heads that bring the log's rights operations into an operation's causal past, the most
+	// important for its author first. Heads are given by index.
+	HeadsWithRights(l *Log, author op.Key, heads []uint32) []uint32
+}
+
 // Signer holds this node's keys. Identity is zero until a user signs in.
 type Signer interface {
 	Device() ed25519.PrivateKey

@@ -84,6 +84,23 @@ func TestEpochAmongManyHeads(t *testing.T) {
 	}
 }
 
+// TestGrantAmongManyHeads checks that a write follows its author's grant, however many later heads do not, and even if each of
+// those is a rights operation.
+func TestGrantAmongManyHeads(t *testing.T) {
+	for _, kind := range []string{"write", "grant"} {
+		g := newStage()
+		g.found("ann owner\neve admin\nbob none", op.Charter{})
+		bob, eve := g.player("bob"), g.player("eve")
+		g.receive(bob, g.sign(g.player("ann"), "grant", g.draft("grant", []string{"bob"}, "member"), nil).Bytes)
+		for ; eve.life <= op.MaxDeps; eve.life++ {
+			g.receive(bob, g.sign(eve, "head", g.draft(kind, []string{"cat"}, "member"), nil).Bytes)
+		}
+		if heads := len(bob.log.Heads()); heads <= op.MaxDeps || !g.signs(t, bob) {
+			t.Errorf("among %d heads of the kind %s, the write is not signed", heads, kind)
+		}
+	}
+}
+
 // flood is an opSource that has only writes.
 type flood struct {
 	listed

@@ -37,8 +37,9 @@ type Rights struct {
 func New() *Rights { return &Rights{indexes: map[*journal.Log]*index{}} }
 
 var (
-	_ journal.Judge  = (*Rights)(nil)
-	_ journal.Bursar = (*Rights)(nil)
+	_ journal.Judge       = (*Rights)(nil)
+	_ journal.Bursar      = (*Rights)(nil)
+	_ journal.HeadChooser = (*Rights)(nil)
 )
 
 // Judge implements journal.Judge. It returns the reason for refusing the entry, or "" to admit it.

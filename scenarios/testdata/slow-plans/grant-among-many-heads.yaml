@@ -1,5 +1,4 @@
-# A node denies a write although it has its user's grant (policy/justified-denial). Of more than 64 heads, Log.chooseDeps
-# names the newest, and none of those follows the grant. It would have to prefer a head that does.
+# A write must follow its user's grant, although 64 newer heads do not.
 lgos-sim-plan: 1
 seed: 1
 nodes: 72

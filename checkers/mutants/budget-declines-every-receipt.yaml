@@ -1,7 +1,7 @@
 about: A node that knows its quota gives no receipts, however much room it has.
-file: node/journal/budget.go
-find: "if need <= j.budget.sharedRoom(out) {"
-replace: "if need <= 0 {"
+file: node/journal/promises.go
+find: "<= b.sharedRoom(out)"
+replace: "<= 0"
 scenario: browser-quota
 caught_by: durability
 property: durability/budget-used

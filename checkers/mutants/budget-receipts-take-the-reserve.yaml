@@ -1,7 +1,7 @@
 about: A node gives receipts until its quota is full, so its user finds no room.
-file: node/journal/budget.go
-find: "if need <= j.budget.sharedRoom(out) {"
-replace: "if need > 0 {"
+file: node/journal/promises.go
+find: "if pinFits && j.reserveAncestors(l, e, out) {"
+replace: "if pinFits || b.known() {"
 scenario: browser-quota
 caught_by: durability
 property: durability/reserve-for-own-writes

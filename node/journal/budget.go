@@ -12,6 +12,7 @@ import (
 // once a write has been refused. A node that knows its quota therefore stops short of it, at these eighths (NODE-4):
 //
 //   - fillMark: caches and unpinned records are written only while all records fit below it. Eviction goes down to it.
+//     No receipt is given for an operation with an ancestor that does not fit.
 //   - budgetMark: when the records exceed it, caches and then unpinned records are evicted.
 //   - reserveMark: receipts, compaction and migration stop where the usage would exceed it, unreclaimed space included.
 //     The rest of the quota is reserved for the user's own writes, which the budget never refuses.
@@ -31,6 +32,7 @@ type budget struct {
 
 	noCaches, noCopies bool            // caches, or unpinned records, were evicted under the present quota
 	withheld           map[*Entry]bool // the entries of disk.unwritten that wait for room
+	reserved           map[*Entry]bool // the ancestors of promised entries, until a commit has written them
 
 	evicted      []string // keys of evicted records, until a commit has deleted them
 	evictedBytes int64    // their size
@@ -109,20 +111,6 @@ func (j *Journal) RefreshEstimate(out *step.Effects) {
 	}
 }
 
-// MayPromise reports whether the budget has room to pin an entry for a receipt. If not, it says so in a note.
-func (j *Journal) MayPromise(e *Entry, out *step.Effects) bool {
-	if !j.budget.known() || e.record&1 == 1 || e.Strict() {
-		return true
-	}
-	need := j.disk.recordSize(len(e.Op.Bytes)) + j.disk.pinnedUnwritten()
-	if need <= j.budget.sharedRoom(out) {
-		return true
-	}
-	n := out.Note(step.NoteWithheld)
-	n.Op, n.N = e.Op.ID, step.WithheldReceipt
-	return false
-}
-
 // pinnedUnwritten returns the space that the next flush needs for pinned entries.
 func (d *disk) pinnedUnwritten() (size int64) {
 	for _, x := range d.unwritten {
@@ -133,7 +121,7 @@ func (d *disk) pinnedUnwritten() (size int64) {
 	return size
 }
 
-// takeUnwritten removes and returns the unwritten entries that may be written now: the pinned ones, and the others up to
+// takeUnwritten removes and returns the unwritten entries that may be written now: the pinned and the reserved ones, and the others up to
 // the first that does not fit, so that parents go first.
 func (j *Journal) takeUnwritten(out *step.Effects) (now []entryWrite) {
 	d, b := &j.disk, &j.budget
@@ -144,7 +132,7 @@ func (j *Journal) takeUnwritten(out *step.Effects) (now []entryWrite) {
 	j.pinEssentials(out)
 	room, later := b.copyRoom(out), d.unwritten[:0]
 	for _, x := range d.unwritten {
-		if room -= d.recordSize(len(x.entry.Op.Bytes)); x.entry.record&1 == 1 || room >= 0 && !b.noCopies {
+		if room -= d.recordSize(len(x.entry.Op.Bytes)); x.entry.record&1 == 1 || b.reserved[x.entry] || room >= 0 && !b.noCopies {
 			now = append(now, x)
 			delete(b.withheld, x.entry)
 			continue

@@ -96,9 +96,15 @@ func (b *browser) hear(n int) *Entry {
 	return b.l.Entries[len(b.l.Entries)-1]
 }
 
+// hearStranger receives an operation whose only ancestor is the genesis, and returns its entry.
+func (b *browser) hearStranger() *Entry {
+	b.peer = newWriter(b.store, uint64(1000+b.l.Count()))
+	return b.hear(1)
+}
+
 // promise pins an entry for a receipt if the budget allows it.
 func (b *browser) promise(e *Entry) bool {
-	if b.j.MayPromise(e, &b.out) {
+	if b.j.MayPromise(b.l, e, &b.out) {
 		b.j.Secure(b.l, e)
 		b.j.Flush(true, &b.out)
 	}
@@ -141,7 +147,7 @@ func TestBudgetMarks(t *testing.T) {
 
 	var promised []*Entry
 	for range 10 { // each round evicts copies, whose space the next one gives to receipts
-		for e := b.hear(1); b.promise(e); e = b.hear(1) {
+		for e := b.hearStranger(); b.promise(e); e = b.hearStranger() {
 			promised = append(promised, e)
 		}
 		b.reclaim()
@@ -160,6 +166,47 @@ func TestBudgetMarks(t *testing.T) {
 	b.refresh()
 	if n := b.j.Unsaved(b.l); n > 0 || b.lost() > 0 {
 		t.Fatalf("%d operations are unsaved and %d lost after the quota has grown", n, b.lost())
+	}
+}
+
+// TestReceiptNeedsAncestors checks that an operation that got a receipt can be applied after a restart.
+func TestReceiptNeedsAncestors(t *testing.T) {
+	b := newBrowser(t, 40_000)
+	e := b.hear(120)
+	if b.j.Unsaved(b.l) < 2 || b.promise(e) {
+		t.Fatalf("%d operations are unsaved, want several, and no receipt for the last", b.j.Unsaved(b.l))
+	}
+	if !b.promise(b.hearStranger()) {
+		t.Error("no receipt for an operation that follows none of the unsaved ones")
+	}
+	b.quota *= 10
+	b.refresh()
+	if !b.promise(e) {
+		t.Fatal("no receipt after the quota has grown")
+	}
+	b.restart()
+	if _, ok := b.l.Get(e.Op.ID); !ok {
+		t.Error("the operation is not applied after a restart")
+	}
+}
+
+// TestAncestorsKeepTheirRoom fills the disk between the decision to give a receipt and its commit.
+func TestAncestorsKeepTheirRoom(t *testing.T) {
+	b := newBrowser(t, 40_000)
+	for range 3 {
+		b.j.Receive(1, b.peer.next(op.SendMessage, b.l.Entries[0].Op).Bytes, &b.out)
+	}
+	e := b.l.Entries[3]
+	if !b.j.MayPromise(b.l, e, &b.out) {
+		t.Fatal("no receipt on an empty disk")
+	}
+	b.j.Secure(b.l, e)
+	b.disk["other"] = make([]byte, 26_000)
+	b.refresh()
+	b.j.Flush(true, &b.out)
+	b.settle()
+	if n := b.j.Unsaved(b.l); n > 0 {
+		t.Errorf("%d ancestors are not on the disk", n)
 	}
 }
 

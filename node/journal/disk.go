@@ -346,6 +346,7 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 	}
 	for _, x := range c.entries {
 		d.markUnsynced(x.entry, x.number)
+		delete(j.budget.reserved, x.entry)
 	}
 	if in.Strict {
 		strict = d.markSynced()

@@ -21,7 +21,7 @@ func serve(t *testing.T, v *Viewer) string {
 func TestPagePanels(t *testing.T) {
 	slow.Skip(t)
 	pagetest.Require(t)
-	const path = "../testdata/failing-plans/eclipse-without-contacts.yaml"
+	const path = "../testdata/failing-plans/ancestors-evicted-after-a-receipt.yaml"
 	text, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -40,6 +40,6 @@ func TestPagePanels(t *testing.T) {
 	}
 	s, _ := scenarios.Find("canary")
 	runCanary := func(set scenarios.Settings) (*scenarios.Outcome, error) { return scenarios.Run(s, set) }
-	eclipse, large := open(plan.Run, scenarios.Settings{}), open(runCanary, scenarios.Settings{Seed: 1, Nodes: 64})
-	pagetest.Run(t, "testdata/panels.mjs", serve(t, canary(t)), eclipse, large)
+	stranded, large := open(plan.Run, scenarios.Settings{}), open(runCanary, scenarios.Settings{Seed: 1, Nodes: 64})
+	pagetest.Run(t, "testdata/panels.mjs", serve(t, canary(t)), stranded, large)
 }

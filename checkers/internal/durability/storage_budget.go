@@ -181,7 +181,11 @@ func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
 	if n.N == step.WithheldPin {
 		need += d.unwrittenEssentials(e.Host)
 	}
-	if d.props.budgetUsed.Check(); q.Quota == 0 || n.N != step.WithheldWrite && need <= q.Quota/2 {
+	hasRoom := n.N != step.WithheldWrite && need <= q.Quota/2
+	if hasRoom && n.N == step.WithheldReceipt {
+		hasRoom = d.hasRoomForAncestors(e.Host, p, q.Quota/2-need)
+	}
+	if d.props.budgetUsed.Check(); q.Quota == 0 || hasRoom {
 		d.props.budgetUsed.Fail(report.On(e, e.Host).Ops(p.op.ID),
 			"host %d found no room for operation %s, although it knew of no quota that was half used", e.Host, p.op)
 	}
@@ -201,6 +205,27 @@ func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
 	if disk := d.disks[e.Host]; disk != nil {
 		disk.refused = slices.DeleteFunc(disk.refused, func(r refusedWrite) bool { return r.tracked == p })
 	}
+}
+
+// hasRoomForAncestors reports whether a host may write, in a number of bytes, the ancestors of an operation that are not safe on its
+// disk. One that has evicted operations writes no more copies under the same quota.
+func (d *Checker) hasRoomForAncestors(h sim.HostID, p *trackedOp, room int64) bool {
+	if !d.History.Resolve(p.op) || p.op.Index < 0 {
+		return true
+	}
+	hasEvicted := d.hosts[h].budget.evicted.Count() > 0
+	for _, i := range p.op.Space.PastOf(p.op).Members() {
+		o := p.op.Space.Ops[i]
+		ancestor := d.tracked[o.ID]
+		if isGenesis := i == 0; isGenesis || ancestor != nil && ancestor.safe.Has(int(h)) {
+			continue
+		}
+		room -= recordBytes(&trackedOp{op: o})
+		if room < 0 || hasEvicted {
+			return false
+		}
+	}
+	return true
 }
 
 // onSaved counts an operation that the user's own host has stored.

@@ -1,9 +1,9 @@
-// Uses each panel of the viewer. Arguments: the addresses of viewers of the canary, of the plan eclipse-without-contacts,
+// Uses each panel of the viewer. Arguments: the addresses of viewers of the canary, of the plan ancestors-evicted-after-a-receipt,
 // and of a run with more hosts than lanes.
 import assert from 'node:assert/strict';
 import {withPage, assertAccessible, closeBrowser} from '../../../internal/pagetest/page.mjs';
 
-const [canary, eclipse, large] = process.argv.slice(2);
+const [canary, stranded, large] = process.argv.slice(2);
 
 const idle = page => page.waitForFunction(() => location.hash.includes('at=') && !document.querySelector('.busy, [aria-busy=true]'));
 const now = page => page.locator('#now').textContent();
@@ -147,16 +147,16 @@ try {
     await page.setViewportSize({width: 420, height: 900});
     await assertAccessible(page, 'narrow');
   });
-  await withPage(eclipse, async page => {
+  await withPage(stranded, async page => {
     await opened(page);
     const operation = page.locator('#story .failure a.operation').first();
     await page.locator('#hostbody .effects li', {hasText: `note authored ${await operation.innerText()}`}).waitFor();
-    await assertAccessible(page, 'eclipse');
+    await assertAccessible(page, 'stranded');
     await go(page, page.locator('.story li', {hasText: 'goes down'}).first().locator('a.step'));
     assert.match(await page.locator('#hostbody .chips').innerText(), /went down/);
     await click(page, operation);
-    assert.match(await page.locator('.coverage').last().innerText(), /missing: hosts? 2\b/);
-    await assertAccessible(page, 'eclipse-operation');
+    assert.match(await page.locator('.coverage').last().innerText(), /missing: hosts 1\b/);
+    await assertAccessible(page, 'stranded-operation');
   });
   await withPage(large, async page => {
     await opened(page);

@@ -1,8 +1,4 @@
-# A durable write can never be applied again (delivery/eventual-delivery). Between half and three quarters
-# of its quota, a tab leaves other authors' operations off its disk, but still gives a receipt for a write
-# that follows them. Host 5 does so for host 1's write, and both restart. The only copies of the write's
-# ancestor are on hosts 2 and 3, which are cut off for good. Only one of the write's three holders has
-# failed, which the durability promise allows. A tab must store the ancestors too, or decline the receipt.
+# A tab that has left a write's ancestors off its disk must decline the receipt.
 lgos-sim-plan: 1
 seed: 3752168972185575
 nodes: 6

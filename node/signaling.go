@@ -15,7 +15,7 @@ func (n *Node) newSignaledOverlay(cfg overlay.Config) *overlay.Overlay {
 		cfg.Self = n.cfg.Self // a peer may suggest this node's own address, and a browser would connect to itself
 	}
 	n.signaler = overlay.NewSignaler(signaling, n.random, func(space op.SpaceID, peers ...step.Addr) {
-		n.overlay.Learn(space, peers...)
+		n.overlay.Introduce(space, peers, n.out)
 		n.maintainLinks()
 	})
 	n.signaler.UseEd25519(n.cfg.Store.Ed25519())

@@ -56,7 +56,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			case b.topology != nil:
 				held.Contacts = b.topology.contacts(k, m.host)
 			case m.group.Liar != nil:
-			case b.scenario.Node.Strangers && b.liarsCanFillView(sp): // it has no anchors
+			case b.scenario.Node.Strangers && b.liarsCanSurround(m, sp):
 				b.exposed++
 			case !b.scenario.Node.Unvetted:
 				b.layout.ensureHonestAnchors(held.Contacts)
@@ -137,15 +137,21 @@ func sampleContacts(to sim.HostID, hosts []sim.HostID, r *rand.Rand) (chosen []s
 	return chosen
 }
 
-// liarsCanFillView reports whether a space has as many Byzantine replicas as an active view has places.
-func (b *builder) liarsCanFillView(sp *space) bool {
+// liarsCanSurround reports whether a space has enough Byzantine replicas for the active view of a host without contacts, and for
+// the anchors that it samples. A compiled build may sample none.
+func (b *builder) liarsCanSurround(m *hostInfo, sp *space) bool {
 	liars := 0
 	for _, h := range sp.hosts {
 		if !b.layout.honest(sim.AddrOf(h)) {
 			liars++
 		}
 	}
-	return liars >= spec.MembershipOf(b.scenario.Node).Active
+	places := spec.MembershipOf(b.scenario.Node).Active
+	isCompiled := func(r *release) bool { return r.build != nil }
+	if !slices.ContainsFunc(slices.Concat(b.pathOf(m), b.published()), isCompiled) {
+		places += dials
+	}
+	return liars >= places
 }
 
 // ensureHonestAnchors reorders contacts so that at least two of those dialed first are honest, if possible: the checkers

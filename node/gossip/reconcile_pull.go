@@ -22,6 +22,8 @@ type pull struct {
 	since time.Duration
 	wait  flow.Stream
 
+	isOverflow bool // the claim named an operation that the causal buffer had no room for
+
 	cells  int   // number sent
 	ranges int64 // number answered
 	sorted setdiff.Sorted
@@ -59,10 +61,11 @@ func (s *spaceSync) startPull(p *partner) {
 		Session: wire.Session{Space: s.log.ID, Number: p.pulls},
 		claim:   p.claim.Frontier, count: uint32(s.log.Count()), since: s.now, wait: s.g.overlay.Downlink().Expect(syncTimeout, s.now),
 	}
+	x.isOverflow = s.namesForgotten(&x.claim)
 	p.pull, p.claim, s.turnHolder = x, nil, p
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
 	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt, Gently: s.now < s.slowStartUntil}
-	if s.now < s.urgentUntil || x.claim.Count >= x.count+pushOps {
+	if s.now < s.urgentUntil || x.isOverflow || x.claim.Count >= x.count+pushOps {
 		ahead := max(int64(x.claim.Count)-int64(x.count), pushOps)
 		f.Upto = uint32(min(int64(x.claim.Count)+ahead, uncounted))
 	}
@@ -189,7 +192,8 @@ func (s *spaceSync) endPull(p *partner) {
 		}
 		return
 	}
-	if x.received >= pushOps && !p.suspect {
+	p.polledUntil = s.now + supplierMemory
+	if wasFarBehind := x.isOverflow || x.received >= pushOps; wasFarBehind && !p.suspect {
 		s.urgentUntil = s.now + syncTimeout
 	}
 	n := s.out.Note(step.NoteSynced)

@@ -14,6 +14,9 @@ const (
 	maxClaimDelay  = syncTimeout + time.Second // reportedly on their way; missing parents are requested by id before this
 )
 
+// claimTransit is how long after a peer's death its last claim is assumed to arrive.
+const claimTransit = syncTimeout / 3
+
 // claim is a neighbour's frontier that shows operations that this node lacks. The broadcast satisfies most claims
 // before they are due.
 type claim struct {
@@ -28,6 +31,7 @@ func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
 	if f.Count >= uint32(s.counts[1]) {
 		p.lags = 0
 	}
+	s.noteListener(p)
 	if f.Digest == s.log.HeadsDigest() {
 		p.agreedCount = s.log.Count()
 	} else if p.lags > 0 && !s.g.overlay.Uplink().IsCongested(s.now) && !s.keepsLagging(p) {
@@ -93,8 +97,22 @@ func (s *spaceSync) isDue(c *claim) bool {
 	if s.now < s.urgentUntil || pulled > awaited && (s.now >= c.due || c.Count >= uint32(s.log.Count()+pushOps)) {
 		return true
 	}
+	if s.namesForgotten(&c.Frontier) {
+		return true
+	}
 	absent, expected := s.countMissing(c.Heads)
 	return c.Settled && expected == 0 || (expected == 0 || absent > expected) && s.now >= c.due || s.now >= c.at+maxClaimDelay
+}
+
+// namesForgotten reports whether a frontier has a head for which the causal buffer had no room. The broadcast will not bring it again,
+// and cannot bring what follows it, so only a pull helps.
+func (s *spaceSync) namesForgotten(f *wire.Frontier) bool {
+	for id := range f.Heads.All() {
+		if s.log.Forgotten(id) {
+			return true
+		}
+	}
+	return false
 }
 
 // startNextPull starts a pull if one is due, and reports whether claims remain. Only one pull has the turn at a time,
@@ -110,7 +128,7 @@ func (s *spaceSync) startNextPull() (pending bool) {
 	var next *partner
 	for _, p := range s.claimants {
 		free := !s.busy() || s.turnHolder.suspect && !p.suspect
-		if free && p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy() && (next == nil || s.rank(p) < s.rank(next)) && s.isDue(p.claim) {
+		if free && s.mayPullFrom(p) && (next == nil || s.rank(p) < s.rank(next)) && s.isDue(p.claim) {
 			next = p
 		}
 	}
@@ -118,6 +136,16 @@ func (s *spaceSync) startNextPull() (pending bool) {
 		s.startPull(next)
 	}
 	return len(s.claimants) > 0
+}
+
+// mayPullFrom reports whether a pull may start on a partner's link. While the peer owes a pull on another link, this one must have
+// shown that the peer outlived that request. Otherwise a dead peer would hold the turn once for each of its links.
+func (s *spaceSync) mayPullFrom(p *partner) bool {
+	isReady := p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy()
+	return isReady && !slices.ContainsFunc(s.partners, func(q *partner) bool {
+		isOwed := q.peerRecord == p.peerRecord && q.pull != nil && !s.gone(q)
+		return isOwed && p.claimedAt < q.pull.since+claimTransit
+	})
 }
 
 // rank orders the claimants. After a pull has gone unanswered, those that have been silent since rank lower: the same outage

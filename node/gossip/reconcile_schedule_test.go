@@ -20,6 +20,24 @@ func TestOutageCostsOneTimeout(t *testing.T) {
 	s.agreed(t, 5)
 }
 
+// TestDeadPeerIsAskedOnce has a peer with two links die after it was sent a pull. Its other link is tried only if it shows life.
+func TestDeadPeerIsAskedOnce(t *testing.T) {
+	s := newStar(0, 2)
+	s.hub.overlay.Link(2).Peer = s.hub.overlay.Link(1).Peer
+	claim := wire.Append(nil, wire.V3, &wire.Frontier{Space: s.hub.log.ID, Count: 2, Settled: true})
+	s.hub.hear(1, claim)
+	s.hub.hear(2, claim)
+	s.run(2 * syncTimeout)
+	if got := s.hub.said[wire.ClassPull]; got != 1 {
+		t.Errorf("%d pulls from a dead peer, want 1", got)
+	}
+	s.hub.hear(2, claim)
+	s.run(time.Second)
+	if got := s.hub.said[wire.ClassPull]; got != 2 {
+		t.Errorf("%d pulls after a new claim, want 2", got)
+	}
+}
+
 // TestSteadySupplyKeepsTheTurn checks that no further neighbour is asked while one delivers enough in small frames, even after a
 // late start, and that a trickle holds nobody up.
 func TestSteadySupplyKeepsTheTurn(t *testing.T) {

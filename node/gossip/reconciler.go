@@ -72,6 +72,8 @@ type partner struct {
 	digest    [16]byte      // of the heads in its last frontier
 	claimedAt time.Duration // when it last made or renewed a claim
 
+	quietState
+
 	claim  *claim
 	pull   *pull
 	pulls  uint32
@@ -147,6 +149,7 @@ func (r *Reconciler) Compare(now time.Duration, out *step.Effects) {
 			}
 			s.sendFrontier(p, nil)
 		}
+		s.notify()
 	}
 }
 
@@ -158,6 +161,9 @@ func (s *spaceSync) nextPartner() (next *partner) {
 			continue
 		}
 		p, pause := s.partner(l), 1
+		if s.isQuietAnchor(p) {
+			continue
+		}
 		if p.agreedCount == s.log.Count() && p.sentCount == p.agreedCount {
 			pause = idlePeriods
 		} else if p.isCatchingUp(s.log.Count()) && !s.g.overlay.Pinned(l) {
@@ -213,7 +219,7 @@ func (r *Reconciler) Greet(l *overlay.Link, space op.SpaceID, now time.Duration,
 	}
 }
 
-// sendFrontier sends the frontier. One that reports a pull is sent reliably, because no broadcast follows.
+// sendFrontier sends the frontier. It does so reliably after a pull, because no broadcast follows, and on a quiet link.
 func (s *spaceSync) sendFrontier(p *partner, pulled wire.IDs) {
 	if !p.link.Roomy() {
 		return
@@ -235,7 +241,7 @@ func (s *spaceSync) sendFrontier(p *partner, pulled wire.IDs) {
 			f.Heads = f.Heads.Add(id)
 		}
 	}
-	if pulled != nil {
+	if pulled != nil || s.isQuietAnchor(p) || s.isListener(p) {
 		s.send(p, f)
 	} else {
 		s.g.overlay.Send(p.link, step.Unreliable, f, s.out)

@@ -41,3 +41,9 @@ func (l *Log) Owing(id op.ID) (peer step.Addr, ok bool) {
 	}
 	return 0, false
 }
+
+// Forgotten reports whether an operation has arrived, but was evicted from the full causal buffer and has not come again.
+func (l *Log) Forgotten(id op.ID) bool {
+	n := l.buffer.wanted[id]
+	return n != nil && n.evicted
+}

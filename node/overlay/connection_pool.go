@@ -73,7 +73,7 @@ func (o *Overlay) Pin(peers ...step.Addr) { o.pinned = append(o.pinned[:0], peer
 
 // Pinned reports whether a link leads to a pinned peer or an anchor.
 func (o *Overlay) Pinned(l *Link) bool {
-	return slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer)
+	return slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer) || o.isSampled(l)
 }
 
 // Heard must be called for every packet. If the peer exceeds its frame rate, it closes the link and returns false (I16).

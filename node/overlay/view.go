@@ -28,6 +28,7 @@ type view struct {
 	remembered  rememberedPeers
 	neighbourSearch
 	bridgeSearch
+	anchorSample
 }
 
 // member is an entry of the active view.
@@ -194,6 +195,7 @@ func (v *view) onHello(l *Link, out *step.Effects) {
 // onLinkDown forgets a link. A peer that fell silent may be behind a partition; any other is down or does not want the link.
 func (v *view) onLinkDown(l *Link, silent bool, out *step.Effects) {
 	v.forgetBridge(l)
+	v.sampled = without(v.sampled, l)
 	if slices.Contains(v.neighbours, l) {
 		v.removeActive(l, out)
 		v.onUnreachable(l.Peer, silent)

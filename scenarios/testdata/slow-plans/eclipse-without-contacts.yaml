@@ -1,5 +1,4 @@
-# Seven of fourteen replicas surround an owner for good (convergence/equal-final-sets). Its invitation names no contact,
-# so it has no anchor. Anchors taken from signaling would only make that rarer, since attackers register there too.
+# Seven of fourteen replicas surround an owner whose invitation names no contact, so it must sample its anchors.
 lgos-sim-plan: 1
 seed: 350140539851440
 nodes: 16

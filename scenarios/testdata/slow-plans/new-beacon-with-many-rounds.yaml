@@ -1,6 +1,4 @@
-# A new beacon stays behind for seconds, so a write misses its deadline (availability/quorum-serves). It has room for one
-# waiting operation, and pulls from the dead beacon over two links, each for a whole timeout. A fix must keep
-# reconciliation/one-pull-at-a-time, and also pass this plan without the limit quorum_writes.
+# A new beacon with room for one waiting operation must catch up in time, also without a limit on write rounds.
 lgos-sim-plan: 1
 seed: 3371144066396602
 nodes: 13
@@ -136,7 +134,6 @@ scenario:
       broadcast_announcements: 4
       broadcast_leaders: 2
       reconcile_wanted: 1
-      quorum_writes: 1
   durable: 1e-12
   waive:
     - checker: compatibility

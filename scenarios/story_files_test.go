@@ -18,6 +18,16 @@ func TestInvalidatedImportEnds(t *testing.T) {
 	checkEachFile(t, "testdata/defects/invalidated-import.yaml")
 }
 
+// TestRingDoesNotCutOffStrangers runs the story of owners without contacts, whom Byzantine replicas surround.
+func TestRingDoesNotCutOffStrangers(t *testing.T) {
+	checkEachFile(t, "testdata/defects/ring-around-a-stranger.yaml")
+}
+
+// TestReceiptsCoverAncestors runs the story of tabs that have no room for a write's ancestors.
+func TestReceiptsCoverAncestors(t *testing.T) {
+	checkEachFile(t, "testdata/defects/receipt-on-a-half-full-disk.yaml")
+}
+
 // TestRegressionStories runs the stories of failures that generated runs have found.
 func TestRegressionStories(t *testing.T) { checkEachFile(t, "testdata/stories/*.yaml") }
 

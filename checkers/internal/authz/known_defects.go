@@ -1,6 +1,8 @@
 package authz
 
 import (
+	"cmp"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
@@ -37,5 +39,5 @@ func (p *Policy) departureDefect(r *model.Request) *truth.KnownGap {
 
 // denialDefect explains a denial that no rights justify.
 func (c *requestChecker) denialDefect(r *model.Request) *truth.KnownGap {
-	return c.history.DefectWhileResigning(r)
+	return cmp.Or(c.history.DefectWhileResigning(r), c.history.DefectAmongManyHeads(r))
 }

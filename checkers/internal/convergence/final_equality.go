@@ -36,7 +36,7 @@ func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
 			continue
 		}
 		o, excuse := k.Set.Missing[0], c.excuses.outsideCore.If(!c.History.Truth.InCore(k.Host))
-		p.FailUnless(excuse, report.At(s.At, k.Host, o.Host).Ops(o.ID).Space(k.Space.ID).Missing(0),
+		p.FailUnless(excuse, report.At(s.At, k.Host, o.Host).Ops(o.ID).Space(k.Space.ID).Missing(0).Known(c.History.DefectWhileEclipsed(k.Host)),
 			"at the end host %d lacks %d of %d operations of space %s, first %s (%s, authored at %v by host %d)",
 			k.Host, len(k.Set.Missing), union[k.Space.Number].Count(), decode.ShortID(k.Space.ID), o, o.Kind, o.At, o.Host)
 	}
@@ -78,7 +78,7 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			p.Check()
 			continue
 		}
-		p.FailUnless(c.excuseForLostWrite(r, o, stranded), apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(c.defectOfLostWrite(o)),
+		p.FailUnless(c.excuseForLostWrite(r, o, stranded), apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(c.defectOfLostWrite(o, stranded)),
 			"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
 			decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
 	}

@@ -11,8 +11,8 @@ import (
 // Each defectOf function returns the known defect of a released build that explains a violation, or nil.
 
 // defectOfLostWrite explains why an acknowledged operation, which may be unknown, is missing at the end.
-func (c *Checker) defectOfLostWrite(o *model.Operation) *truth.KnownGap {
-	return c.History.DiscardedByRollback(o)
+func (c *Checker) defectOfLostWrite(o *model.Operation, stranded *model.Stranded) *truth.KnownGap {
+	return cmp.Or(c.History.DiscardedByRollback(o), stranded.Defect(o))
 }
 
 // defectOfReference explains a reference outside an operation's causal past or version. The target may be unknown.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -139,6 +140,42 @@ func (b *History) VotersGap(voters Voters, g truth.Gap) (gap *truth.KnownGap) {
 func (b *History) gapInAnyBoot(h sim.HostID, g truth.Gap) (gap *truth.KnownGap) {
 	for life := uint32(1); gap == nil && life <= b.Lives[h]; life++ {
 		gap = truth.GapIn(b.Truth.Host(h), life, g)
+	}
+	return gap
+}
+
+// DefectAmongManyHeads returns the known defect by which a host denies a write for want of a grant that it has, or nil. A log has at
+// most one head for each chain.
+func (b *History) DefectAmongManyHeads(denied *Request) *truth.KnownGap {
+	const maxParents = 64
+	chains := 0
+	for _, o := range b.Ops {
+		if o.Header.Seq == 1 && decode.ToKey(o.Header.Space) == denied.Space && o.At <= denied.RepliedAt {
+			chains++
+		}
+	}
+	if chains <= maxParents {
+		return nil
+	}
+	return truth.GapIn(b.Truth.Host(denied.Host), denied.Life, truth.OmitsOwnGrant)
+}
+
+// DefectWhileEclipsed returns the known defect by which a host without contacts is now connected only to Byzantine replicas, or nil.
+func (b *History) DefectWhileEclipsed(h sim.HostID) *truth.KnownGap {
+	gap := truth.GapIn(b.Truth.Host(h), b.Lives[h], truth.NoSampledAnchors)
+	if gap == nil || b.Truth.Exposed == 0 || b.Truth.Unvetted {
+		return nil
+	}
+	isSurrounded := false
+	for _, c := range b.Conns.AllOpen(h) {
+		peer := b.Truth.Host(c.Peer)
+		if peer.Honest && len(peer.Spaces) > 0 {
+			return nil
+		}
+		isSurrounded = isSurrounded || len(peer.Spaces) > 0
+	}
+	if !isSurrounded {
+		return nil
 	}
 	return gap
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -43,10 +44,28 @@ func (s *Stranded) Has(o *Operation) bool {
 	}
 	stranded, known := s.stranded[o.ID]
 	if !known {
-		stranded = s.waitsForLostAncestor(o) && s.history.OnDisk(s.view.Disk(o.Host), o)
+		stranded = s.lacksLostAncestor(o.Host, o) && s.history.OnDisk(s.view.Disk(o.Host), o)
 		s.stranded[o.ID] = stranded
 	}
 	return stranded
+}
+
+// Defect returns the known defect that explains why a durable write is stranded, or nil. Each of its holders that has not failed
+// must have that defect, and have left a lost ancestor off its disk.
+func (s *Stranded) Defect(o *Operation) (gap *truth.KnownGap) {
+	if o == nil || s.isReplicated(o) {
+		return nil
+	}
+	for _, h := range o.holders {
+		if s.hasFailed(h, o) {
+			continue
+		}
+		gap = truth.GapIn(s.history.Truth.Host(h), s.history.Lives[h], truth.ReceiptsWithoutAncestors)
+		if gap == nil || !s.lacksLostAncestor(h, o) {
+			return nil
+		}
+	}
+	return gap
 }
 
 // isGuaranteed reports whether an operation was reported as durable, and is still owed to the replicas for that reason.
@@ -68,8 +87,8 @@ func (s *Stranded) isReplicated(o *Operation) bool {
 	return o != nil && o.Index >= 0 && s.union[o.Space.Number].Has(o.Index)
 }
 
-// waitsForLostAncestor reports whether an operation has a lost ancestor that its author could not store.
-func (s *Stranded) waitsForLostAncestor(o *Operation) bool {
+// lacksLostAncestor reports whether an operation has a lost ancestor that a host could not store.
+func (s *Stranded) lacksLostAncestor(h sim.HostID, o *Operation) bool {
 	seen := map[decode.Key]bool{}
 	for queue := o.parentIDs(); len(queue) > 0; queue = queue[1:] {
 		id := queue[0]
@@ -79,7 +98,7 @@ func (s *Stranded) waitsForLostAncestor(o *Operation) bool {
 		}
 		seen[id] = true
 		// After a refused commit a node saves its user's write alone, whichever operations it has yet to write.
-		leftOut := o.savedAfterRefusal || s.history.leftOffDisks[id].Has(int(o.Host))
+		leftOut := h == o.Host && o.savedAfterRefusal || s.history.leftOffDisks[id].Has(int(h))
 		if leftOut && s.isLost(id) {
 			return true
 		}

@@ -150,12 +150,12 @@ try {
   await withPage(stranded, async page => {
     await opened(page);
     const operation = page.locator('#story .failure a.operation').first();
-    await page.locator('#hostbody .effects li', {hasText: `note authored ${await operation.innerText()}`}).waitFor();
+    assert.match(await page.locator('.story li:has([aria-current]), .story li[aria-current]').first().innerText(), /restarts/);
     await assertAccessible(page, 'stranded');
     await go(page, page.locator('.story li', {hasText: 'goes down'}).first().locator('a.step'));
     assert.match(await page.locator('#hostbody .chips').innerText(), /went down/);
     await click(page, operation);
-    assert.match(await page.locator('.coverage').last().innerText(), /missing: hosts 1\b/);
+    assert.match(await page.locator('.coverage').last().innerText(), /buffered until a parent arrives: hosts 1, 3, 7\s+missing: hosts 2\b/);
     await assertAccessible(page, 'stranded-operation');
   });
   await withPage(large, async page => {

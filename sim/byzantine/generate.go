@@ -332,6 +332,9 @@ func (s *Cheater) Generate(r *needs.Run) {
 	if r.Version >= 4 && r.OneIn("hostile numbers", 2) {
 		s.Numbers, s.Tolerance = allNumbers, generatedTolerance
 		r.Require(needs.Inexact)
+	} else if r.Version >= 5 && r.OneIn("wrong index", 2) {
+		s.Numbers = wrongIndex
+		r.Require(needs.Inexact)
 	}
 }
 

@@ -13,6 +13,9 @@ import (
 // allNumbers, as Cheater.Numbers, chooses one of hostileNumbers for each job.
 const allNumbers = "all"
 
+// wrongIndex, as Cheater.Numbers, alters only an index of a top-k. It is not among allNumbers, whose runs are frozen.
+const wrongIndex = "index"
+
 func hostileNumbers() []string {
 	return []string{"nan", "infinity", "negative-zero", "denormal", "shape", "inside", "outside"}
 }
@@ -103,4 +106,21 @@ func reshape(entries [][]byte, r *rand.Rand) []byte {
 		slices.Reverse(entries)
 	}
 	return slices.Concat(entries...)
+}
+
+// replaceLastIndex returns a top-k whose last place has an index that it did not list. Mostly that is one of the input, which
+// begins with the number of its vectors.
+func replaceLastIndex(input, output []byte, r *rand.Rand) []byte {
+	le, listed := binary.LittleEndian, map[uint32]bool{}
+	for entry := range slices.Chunk(output, 8) {
+		listed[le.Uint32(entry)] = true
+	}
+	vectors := le.Uint32(input)
+	index := r.Uint32N(vectors + vectors/4 + 1)
+	for listed[index] {
+		index++
+	}
+	wrong := bytes.Clone(output)
+	le.PutUint32(wrong[len(wrong)-8:], index)
+	return wrong
 }

@@ -46,3 +46,19 @@ func TestWrongShapes(t *testing.T) {
 		}
 	}
 }
+
+func TestWrongIndex(t *testing.T) {
+	const vectors, last = 4, 8
+	input, right := []byte{vectors, 0, 0, 0}, []byte("\x02\x00\x00\x00best\x00\x00\x00\x00next")
+	r, indices := rand.New(rand.NewPCG(1, 2)), map[byte]bool{}
+	for range 100 {
+		wrong := replaceLastIndex(input, right, r)
+		if !bytes.Equal(wrong[:last], right[:last]) || !bytes.Equal(wrong[last+1:], right[last+1:]) {
+			t.Fatalf("more than the last index differs: %q", wrong)
+		}
+		indices[wrong[last]] = true
+	}
+	if indices[0] || indices[2] || !indices[1] || !indices[3] || !indices[vectors] {
+		t.Errorf("want the unlisted indices and some beyond the input, got %v", indices)
+	}
+}

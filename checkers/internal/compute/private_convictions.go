@@ -158,14 +158,15 @@ func (v *privateTasks) checkStanding(t *task, end sim.End) {
 }
 
 // isOverruled reports whether a referee rightly decided the task with an output that contradicts a result, however narrowly.
-func (a *attempt) isOverruled(r *result) bool {
+// Every right output contradicts one with a false index.
+func (a *attempt) isOverruled(r *result, hasFalseIndex bool) bool {
 	t := a.task
 	i := slices.IndexFunc(t.settlements, func(s *settlement) bool { return s.at >= r.at })
 	if i < 0 {
 		return false
 	}
 	s := t.settlements[i]
-	return s.checked == checkedByReferee && s.considers(a) && !s.wrong && t.comparator().differs(r, s.output)
+	return s.checked == checkedByReferee && s.considers(a) && !s.wrong && (hasFalseIndex || t.comparator().differs(r, s.output))
 }
 
 // checkConvicted checks that a wrong result convicted its worker if it answered a probe, or if a referee then decided

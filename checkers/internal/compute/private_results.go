@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -141,7 +142,9 @@ func (v *privateTasks) checkSettlement(s *settlement) {
 		p.Skip(skipNoReference)
 		return
 	}
-	if want.err == nil && t.comparator().doubled().same(want.out, s.output) {
+	hasRightNumbers := want.err == nil && t.comparator().doubled().same(want.out, s.output)
+	falseIndex := v.falseIndex(t, s.job, s.output)
+	if hasRightNumbers && falseIndex == "" {
 		p.Check()
 		return
 	}
@@ -156,6 +159,11 @@ func (v *privateTasks) checkSettlement(s *settlement) {
 	source := "for which only Byzantine hosts had vouched"
 	if blamed {
 		source = fmt.Sprintf("which honest host %d had computed", honest)
+	}
+	if hasRightNumbers {
+		p.FailUnless(excuse, s.violation(honest).Known(v.indexDefect(s)), "host %d accepted a wrong index from %s for task %s: %s",
+			t.host, s.job.name, t, falseIndex)
+		return
 	}
 	p.FailUnless(excuse, s.violation(honest), "host %d accepted a wrong output of %s for task %s, %s: %s",
 		t.host, s.job.name, t, source, describeWrongOutput(s.job.name, want.out, s.output, t.comparator().doubled().tolerance))
@@ -281,10 +289,12 @@ func (v *privateTasks) checkResults(t *task, end sim.End) (wrong int) {
 			continue
 		}
 		isWrong := want.err != nil || t.comparator().doubled().differs(r, want.out)
-		if isWrong && a.role == step.TaskAssigned {
+		hasFalseIndex := r.hasData && v.falseIndex(t, a.job, r.data) != ""
+		if (isWrong || hasFalseIndex) && a.role == step.TaskAssigned {
 			wrong++
 		}
-		isExposed := a.role == step.TaskProbed && isWrong || a.role == step.TaskAssigned && a.isOverruled(r)
+		failsScoring := hasFalseIndex && truth.GapIn(v.History.Truth.Host(t.host), a.life, truth.TrustsLastIndex) == nil
+		isExposed := a.role == step.TaskProbed && (isWrong || failsScoring) || a.role == step.TaskAssigned && a.isOverruled(r, failsScoring)
 		if isExposed && r.timely && r.hasData && v.signed(a, r) {
 			v.checkConvicted(a, r, end)
 		}

@@ -2,10 +2,11 @@ package truth
 
 import "github.com/lifegraph-os/lgos-sim/internal/released"
 
-// The defects of private tasks in v0.2 to v0.4.
+// The defects of private tasks in v0.2 to v0.5.
 const (
 	DeadlinesIgnoreSleep Gap = "deadlines-ignore-sleep"
 	TasksIgnoreCredit    Gap = "tasks-ignore-credit"
+	TrustsLastIndex      Gap = "trusts-last-index"
 )
 
 func taskDefects() (rows []KnownGap) {
@@ -20,6 +21,14 @@ func taskDefects() (rows []KnownGap) {
 			What:       "sends tasks' data without send credit",
 			Properties: []string{"bounds/send-buffer"},
 			Instead:    "Its other frames fit the buffer.",
+		})
+	}
+	for _, build := range []string{released.V02, released.V03, released.V04, released.V05} {
+		rows = append(rows, KnownGap{
+			Gap: TrustsLastIndex, Build: build, FixedIn: "after " + released.V05,
+			What:       "accepts any index for the last place of a top-k",
+			Properties: []string{"compute/task-correct-result"},
+			Instead:    "The scores are right.",
 		})
 	}
 	return rows

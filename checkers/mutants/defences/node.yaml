@@ -652,6 +652,10 @@
 - defence: Top-k lists may differ only among near ties.
   file: node/internal/tasks/compare.go
   mutants: [tasks-top-k-without-ties, tasks-top-k-ignores-scores]
+- defence: The requester computes the score of each index on which two top-k lists differ.
+  file: node/internal/tasks/compare_indices.go
+  mutants: [tasks-top-k-trusts-last-index]
+  test: TestTopKIndicesAreScored
 - defence: A silent worker's lease expires.
   file: node/internal/tasks/attempt.go
   mutants: [tasks-lease-lasts-an-hour]

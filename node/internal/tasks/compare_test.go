@@ -78,3 +78,31 @@ func TestProofsBindStepAndState(t *testing.T) {
 		}
 	}
 }
+
+func TestTopKIndicesAreScored(t *testing.T) {
+	le := binary.LittleEndian
+	input := le.AppendUint32(le.AppendUint32(le.AppendUint32(nil, 4), 2), 1)
+	for _, x := range []float32{1, 0 /* the vectors: */, 3, 4, 6, 8, 0, 1, 0, 0} {
+		input = le.AppendUint32(input, math.Float32bits(x))
+	}
+	best := func(index uint32) []byte { return le.AppendUint32(le.AppendUint32(nil, index), math.Float32bits(0.6)) }
+	for _, c := range []struct {
+		name, job string
+		input     []byte
+		index     uint32
+		want      bool
+	}{
+		{"a true tie", cosineSearch, input, 1, true},
+		{"a worse vector", cosineSearch, input, 2, false},
+		{"a zero vector", cosineSearch, input, 3, false},
+		{"just beyond the input", cosineSearch, input, 4, false},
+		{"the largest index", cosineSearch, input, math.MaxUint32, false},
+		{"a truncated input", cosineSearch, input[:7], 1, false},
+		{"an exact job", "histogram.u32", input, 1, false},
+	} {
+		search := &task{spec: Spec{Name: c.job, Input: c.input, Compare: step.CompareTopK, Tolerance: 1e-4}}
+		if search.agree(best(0), best(c.index)) != c.want || search.agree(best(c.index), best(0)) != c.want {
+			t.Errorf("%s: want %v in both directions", c.name, c.want)
+		}
+	}
+}

@@ -44,7 +44,8 @@ func (ts *Tasks) accuse(a, ruling *attempt, e evidence) {
 		e.Referee = ruling.worker.op.ID
 		about = append(about, e.Referee)
 	}
-	if t.kernel.Compare != step.CompareExact && len(a.output) == len(ruling.output) && len(a.output) <= chunkSize {
+	needsInput := agree(t.kernel.Compare, t.kernel.Tolerance, a.output, ruling.output) // as a wrong index does, and others lack it
+	if t.kernel.Compare != step.CompareExact && !needsInput && len(a.output) == len(ruling.output) && len(a.output) <= chunkSize {
 		e.Outputs = [][]byte{a.output, ruling.output}
 	}
 	ts.convict(t.space, a.worker.owner)

@@ -1,11 +1,24 @@
 package tasks
 
-import "github.com/lifegraph-os/lgos-sim/node/step"
+import (
+	"bytes"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
 
 // warmUp is the number of results in a row that a worker needs before adaptive replication accepts one unchecked.
 const warmUp = 10
 
-func (t *task) agree(a, b []byte) bool { return agree(t.spec.Compare, t.spec.Tolerance, a, b) }
+// agree reports whether two outputs of the task's job are the same, by its comparator and its input.
+func (t *task) agree(a, b []byte) bool {
+	if !agree(t.spec.Compare, t.spec.Tolerance, a, b) {
+		return false
+	}
+	if t.spec.Compare != step.CompareTopK || bytes.Equal(a, b) {
+		return true
+	}
+	return confirmsIndices(&t.spec, a, b) && confirmsIndices(&t.spec, b, a)
+}
 
 // results returns the workers' attempts that have an output.
 func (t *task) results() (results []*attempt) {

@@ -1,6 +1,7 @@
 package messenger
 
 import (
+	"bytes"
 	"slices"
 	"time"
 
@@ -135,16 +136,27 @@ func dataOf(offer *model.Request) []byte {
 	return apps.As[[]byte](apps.As[apps.Values](offer.Body)["data"])
 }
 
-// guard starts searching a host's frames for the start of each part of some plaintext.
+// guard starts searching a host's frames for a secret from each part of some plaintext.
 func (o *mediaOracle) guard(h sim.HostID, plaintext []byte, partBytes int) {
 	if o.secrets[h] == nil {
 		o.secrets[h] = map[secret]bool{}
 	}
 	for part := range slices.Chunk(plaintext, partBytes) {
-		if len(part) >= len(secret{}) {
-			o.secrets[h][secret(part)] = true
+		if piece, found := secretOf(part); found {
+			o.secrets[h][piece] = true
 		}
 	}
+}
+
+// secretOf returns the first piece near the start of some plaintext that is not mostly zeros, which frames have in unset fields.
+func secretOf(plaintext []byte) (_ secret, found bool) {
+	const size, lastStart = len(secret{}), 64
+	for at := 0; at <= min(len(plaintext)-size, lastStart); at++ {
+		if piece := plaintext[at : at+size]; bytes.Count(piece, []byte{0}) <= size/2 {
+			return secret(piece), true
+		}
+	}
+	return secret{}, false
 }
 
 func (o *mediaOracle) onReply(e *sim.Event, r *model.Request, reply *step.Reply) {

@@ -23,7 +23,10 @@ type queuedWrite struct {
 // mustQueue reports whether a request has to wait. No write overtakes one that waits.
 func (n *Node) mustQueue(route *module.Route, r module.Request) bool {
 	if changesRoles(r) {
-		return n.awaitsResignation(r) || n.awaitsSweep(r)
+		return n.awaitsResignation(r) || n.awaitsSweep(r) || n.hasQueued(changesDelegations)
+	}
+	if changesDelegations(r) {
+		return n.rights.RevivesRevocation(r.Log, n.keys.Identity(), n.journal.Pending(r.Log)) || n.hasQueued(changesDelegations)
 	}
 	if n.cfg.Kernel.Schema < kit.PromiseSchema || !route.Module.IsWrite(r.Name) {
 		return false
@@ -35,12 +38,19 @@ func changesRoles(r module.Request) bool {
 	return r.Name == "grant" || r.Name == "revoke" || r.Name == "demote"
 }
 
+func changesDelegations(r module.Request) bool {
+	return r.Name == "delegate" || r.Name == "recall" || r.Name == "narrow"
+}
+
+func (n *Node) hasQueued(matches func(module.Request) bool) bool {
+	return slices.ContainsFunc(n.writeQueue, func(w queuedWrite) bool { return matches(w.Request) })
+}
+
 // awaitsResignation reports whether a change of roles has to wait for the user's resignation, which leaves an admin's rights, or
 // behind another such change.
 func (n *Node) awaitsResignation(r module.Request) bool {
 	resigns := func(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }
-	isChange := func(w queuedWrite) bool { return changesRoles(w.Request) }
-	return slices.ContainsFunc(n.journal.Pending(r.Log), resigns) || slices.ContainsFunc(n.writeQueue, isChange)
+	return slices.ContainsFunc(n.journal.Pending(r.Log), resigns) || n.hasQueued(changesRoles)
 }
 
 func (n *Node) dependsOnPending(r module.Request) bool {

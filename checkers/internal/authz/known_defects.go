@@ -39,5 +39,10 @@ func (p *Policy) departureDefect(r *model.Request) *truth.KnownGap {
 
 // denialDefect explains a denial that no rights justify.
 func (c *requestChecker) denialDefect(r *model.Request) *truth.KnownGap {
-	return cmp.Or(c.history.DefectWhileResigning(r), c.history.DefectAmongManyHeads(r))
+	defect := cmp.Or(c.history.DefectWhileResigning(r), c.history.DefectAmongManyHeads(r))
+	changesDelegations := r.Kind == "delegate" || r.Kind == "recall" || r.Kind == "narrow"
+	if defect == nil && changesDelegations && c.history.IsResigningDuring(r) {
+		return truth.GapIn(c.history.Truth.Host(r.Host), r.Life, truth.DeniesDelegations)
+	}
+	return defect
 }

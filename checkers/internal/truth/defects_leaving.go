@@ -11,6 +11,7 @@ const (
 	ReordersLateEdits    Gap = "reorders-late-edits"
 	DeniesWhileResigning Gap = "denies-while-resigning"
 	ResignsPastQuota     Gap = "resigns-past-quota"
+	DeniesDelegations    Gap = "denies-delegations"
 	EndlessImports       Gap = "endless-imports"
 )
 
@@ -39,6 +40,12 @@ func defectsOfLeaving() []KnownGap {
 			What:       "signs a resigning owner's write that exceeds the quota, and then denies it for lack of storage",
 			Properties: []string{"convergence/no-write-on-denial"},
 			Instead:    "No replica applies the write.",
+		},
+		{
+			Gap: DeniesDelegations, Build: released.V05, FixedIn: "after " + released.V05,
+			What:       "denies a delegation or a recall while it saves a resignation that revives a revocation",
+			Properties: []string{"policy/justified-denial"},
+			Instead:    "It accepts the request afterwards.",
 		},
 		{
 			Gap: UntitledRooms, Build: released.V04, FixedIn: released.V05,

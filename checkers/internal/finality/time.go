@@ -82,6 +82,7 @@ func (c *Checker) checkTime(s *model.Space, x *model.Checkpoint, keepsTime bool)
 	if inDoubt {
 		violation = violation.Known(c.clockDefect(x))
 	}
+	inDoubt = inDoubt || !isLate && s.MayDoubtClock(latest)
 	shortensRetention := isLate || at+timeTolerance < lastWrite
 	breaksPromise := keepsTime && shortensRetention
 	p.FailUnless(c.props.excuses.wrongClocks.If(inDoubt && !breaksPromise), violation, "the checkpoint at height %d has a wrong time", x.Height)

@@ -91,7 +91,12 @@ func (a *audit) erasedAt(listedAt time.Duration) time.Duration {
 		return truth.Forever
 	}
 	retention := retentionOf(a.space)
-	return a.afterCalm(0, listedAt+retention+min(retention/16, maxBatching), certifyingTime)
+	dueAt := listedAt + retention + min(retention/16, maxBatching)
+	erasedAt := a.afterCalm(0, dueAt, certifyingTime)
+	if a.space.MayDoubtClock(erasedAt) {
+		return a.afterCalm(0, dueAt, model.MaxClockDoubt+certifyingTime)
+	}
+	return erasedAt
 }
 
 // caughtUpAt returns the time by which a host must have what the beacons had at a given time.

@@ -15,7 +15,7 @@ const jumpProbation = time.Hour
 // KeepsTime reports whether no checkpoint up to a time may be ahead of true time, or backdate a user's write. All voters must be
 // honest. A minority of their clocks may be wrong, or the only one may jump, if the authors' clocks can settle the doubt.
 func (s *Space) KeepsTime(by time.Duration) bool {
-	b, needsAuthors := s.history, false
+	b, needsAuthors := s.history, s.MayDoubtClock(by)
 	isByzantine := func(m Voter) bool { return !b.Identities[m.Key] }
 	hasWrongClock := func(m Voter) bool { return !b.Truth.Works(sim.HostID(m.Addr), truth.Clocks, 0, by) }
 	for _, c := range s.Checkpoints {
@@ -38,6 +38,28 @@ func (s *Space) KeepsTime(by time.Duration) bool {
 		return o.Certificate == nil && (!o.Honest || !b.Truth.Works(o.Host, truth.WallClock, 0, by))
 	}
 	return !needsAuthors || !slices.ContainsFunc(s.Ops[1:], mayMislead)
+}
+
+// MaxClockDoubt is for how long a sole voter may doubt its clock after a start: the probation, and the wait for its next look.
+const MaxClockDoubt = jumpProbation + 10*time.Minute
+
+// MayDoubtClock reports whether, by some time, a sole voter may have started long after the latest checkpoint. It then takes
+// even a right clock for one that has jumped.
+func (s *Space) MayDoubtClock(by time.Duration) bool {
+	for _, c := range s.Checkpoints {
+		voters := c.Voters.Members
+		if c.TimeMS == 0 || len(voters) != 1 || s.history.Lives[sim.HostID(voters[0].Addr)] <= 1 {
+			continue
+		}
+		doubtsFrom := s.history.Truth.FromUnixMS(uint64(c.TimeMS)) + jumpProbation
+		followsInTime := func(next *Checkpoint) bool {
+			return next.Parent == c && next.Certificates[0].Honest && next.Certificates[0].At < doubtsFrom
+		}
+		if doubtsFrom <= by && !slices.ContainsFunc(s.Checkpoints, followsInTime) {
+			return true
+		}
+	}
+	return false
 }
 
 // exchangePromptly reports whether no fault delays a message between some voters, which makes a right clock seem slow.

@@ -59,6 +59,7 @@ type item struct {
 	inTrash              bool          // it is released by a deletion that can still be restored
 	final                bool          // a checkpoint covers head.Final.Cause, which is why it is released
 	finalSince           time.Duration // head.Final.At by the monotonic clock
+	doubtedUntil         time.Duration // finalSince is not set before then, since the wall clock may be ahead; or 0
 	informed             []step.Addr   // they have acknowledged head.Notice in this boot
 }
 

@@ -16,6 +16,9 @@ import (
 // the trash, because a late revocation may undo the deletion.
 const retention = 5 * time.Minute
 
+// gapProbation is for how long a beacon that has just started doubts that more time than this has passed while it was down.
+const gapProbation = time.Hour
+
 // finalRelease records when a node first saw that the release of an item was final. The charter's retention counts from then,
 // by the node's own clocks, so it never ends early and needs no later checkpoint.
 type finalRelease struct {
@@ -110,8 +113,16 @@ func (s *Store) retentionLeft(it *item, cause op.ID) time.Duration {
 		it.dirty = it.dirty || it.Pins != 0
 		wasFinal = false
 	}
-	if !wasFinal {
-		it.finalSince = now - max(wall-it.Final.At, 0)
+	elapsed := max(wall-it.Final.At, 0)
+	if !wasFinal && s.Beacon && elapsed > gapProbation {
+		it.doubtedUntil = now + min(gapProbation, it.log.Charter().Retention())
+	}
+	if now < it.doubtedUntil {
+		return min(it.doubtedUntil-now, retention)
+	}
+	if !wasFinal || it.doubtedUntil != 0 {
+		it.finalSince = now - elapsed
+		it.doubtedUntil = 0
 	}
 	return min(it.finalSince+it.log.Charter().Retention()-now, retention) // distant timers would pile up
 }

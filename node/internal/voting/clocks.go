@@ -77,6 +77,18 @@ func (c *steadyClock) observe(now step.Now) {
 	}
 }
 
+// resume doubts a long gap since the last checkpoint, as if the clock had jumped. A beacon that has just started cannot tell
+// an idle space from a clock that is ahead.
+func (c *steadyClock) resume(now step.Now, checkpointMS int64) {
+	isDated := checkpointMS > 0
+	if !isDated || checkpointMS >= (c.read(now)-jumpProbation).Milliseconds() {
+		return
+	}
+	c.offset = time.Duration(checkpointMS)*time.Millisecond - now.Mono
+	c.hasJumped = true
+	c.since = now.Mono
+}
+
 // confirm follows a forward jump at once if another clock has shown the same time. An old operation could seem to confirm
 // a backward one.
 func (c *steadyClock) confirm(now step.Now, witnessMS int64) {

@@ -30,3 +30,24 @@ func TestSteadyClock(t *testing.T) {
 		}
 	}
 }
+
+func TestSteadyClockAfterBoot(t *testing.T) {
+	const checkpoint, day = 1000 * time.Hour, 24 * time.Hour
+	for name, c := range map[string]struct{ gap, runs, witness, want time.Duration }{
+		"a short gap":       {jumpProbation, time.Minute, 0, jumpProbation},
+		"a long gap":        {day, time.Minute, 0, 0},
+		"a confirmed gap":   {day, time.Minute, day, day},
+		"a gap that stands": {day, jumpProbation, 0, day},
+	} {
+		var clock steadyClock
+		now := step.Now{Wall: checkpoint + c.gap}
+		clock.observe(now)
+		clock.resume(now, checkpoint.Milliseconds())
+		now = step.Now{Mono: c.runs, Wall: now.Wall + c.runs}
+		clock.observe(now)
+		clock.confirm(now, (checkpoint + c.runs + c.witness).Milliseconds())
+		if got := clock.read(now) - checkpoint - c.runs; got != c.want {
+			t.Errorf("%s: the clock counts a gap of %v, want %v", name, got, c.want)
+		}
+	}
+}

@@ -52,8 +52,9 @@ type Voter struct {
 	now step.Now
 	out *step.Effects
 
-	steady steadyClock
-	disk   diskTimer
+	steady        steadyClock
+	hasVotedAlone bool // it has been the sole voter at some time since its boot
+	disk          diskTimer
 
 	forgotten bool
 	stored    record  // what the disk has; or empty votes for a later checkpoint, which need not be stored
@@ -213,6 +214,10 @@ func (v *Voter) Advance(now step.Now, out *step.Effects) (wakeAt time.Duration) 
 	known := v.cfg.Index.Now()
 	if known != v.known {
 		v.enter(known)
+	}
+	if !v.hasVotedAlone && v.ballot != nil && len(v.tip.Voters.Members) == 1 {
+		v.hasVotedAlone = true
+		v.steady.resume(now, v.tip.TimeMS)
 	}
 	wants := v.ballot != nil && v.wantsCheckpoint()
 	running := wants || v.ballot != nil && v.peerWantsCheckpoint()

@@ -41,6 +41,9 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 		}
 	}
 	n.sweepBeforeLeaving(n.journal.Log(space), d)
+	if err := n.recallBeforeLeaving(n.journal.Log(space), d, request); err != nil {
+		return op.ID{}, err
+	}
 	scope, err := n.scopeOfWrite(n.journal.Log(space), d, request)
 	if err != nil {
 		return op.ID{}, err

@@ -8,6 +8,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
+	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -51,6 +53,29 @@ func (n *Node) departAfterCatchUp(w queuedWrite) error {
 		n.deny(w.ID, step.DenyNoQuorum.Errorf("%s: too few beacons answered; try again, or leave without final and lose your writes that this node lacks", w.Name))
 	}
 	return n.quorums.CatchUp(w.Log.ID, n.now.Mono, depart, giveUp)
+}
+
+// recallBeforeLeaving recalls the user's linked devices, if a draft gives up its role. Their delegations would outlast that, and
+// the next grant would let them back in. The departure cannot name them itself: with another name it would be none.
+func (n *Node) recallBeforeLeaving(l *journal.Log, d *op.Draft, request uint64) error {
+	if d.Kind != op.RightsRevoke {
+		return nil
+	}
+	me := n.keys.Identity()
+	change, _ := op.ChangeOf(d.Kind, d.Args)
+	keeps, _ := op.RemainderOf(d.Args)
+	if keeps != op.None || op.Resigns(d.Args) || !slices.Contains(change.Who, me) {
+		return nil
+	}
+	const maxRecalled = 1024 // in one operation
+	for devices := range slices.Chunk(n.rights.Roster(l).Devices(me), maxRecalled) {
+		recall := rights.Change(op.RightsRecall, op.Change{Who: devices})
+		n.followOwnChains(l, &recall, request)
+		if err := n.author(l.ID, &recall, replica.Unasked); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // followOwnChains makes a write that asks for the reply final follow its user's newest chains, if it cannot name all heads.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
@@ -45,6 +46,8 @@ type erasingSpace struct {
 	sweepAt      time.Duration // 0 unless one is scheduled
 	sweptAt      time.Duration
 	awaitsCommit bool // the last sweep found a list that is not saved yet
+
+	checksModules bool // a timer for restoreModules is set
 
 	asking    bool   // a timer for askForWithheld is set
 	known     uint32 // entries at its last call
@@ -179,7 +182,9 @@ func (n *Node) scheduleSweep(s *erasingSpace) {
 	isBoot := s.followed == 0
 	if reader != s.reader {
 		s.sweeper = trash.Sweeper{}
+		n.restoreModulesSoon(s)
 	}
+	n.watchModules(s, fresh)
 	s.followed, s.reader = l.Count(), reader
 	switch {
 	case reader.role < op.Member || l.Charter().Voters.IsZero():
@@ -308,4 +313,9 @@ func (h host) LacksEffect(log *journal.Log, entry uint32) bool { return h.n.isVo
 // Retyping implements trash.Host.
 func (h host) Retyping(s *kit.Space, document op.Element, runs map[op.ID][]*op.Payload) [][]op.TextEdit {
 	return editor.Retyping(s, document, runs)
+}
+
+// Reattachment implements trash.Host.
+func (h host) Reattachment(s *kit.Space, attachment op.Element) []op.Draft {
+	return chat.Reattachment(s, h.n.content, attachment)
 }

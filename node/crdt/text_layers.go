@@ -50,6 +50,35 @@ func (t *Text) without(hidden []uint32, hidesMarks func(op.ID) bool, use func())
 	}
 }
 
+// Concealing calls use while the text is as if some deletions were applied. use must not apply anything.
+func (t *Text) Concealing(deletions []op.TextEdit, use func()) {
+	type stretch struct {
+		first char
+		n     uint32
+	}
+	var all []stretch
+	for _, e := range deletions {
+		for k := range e.N {
+			c := t.charOf(&op.Anchor{Op: e.At.Op, Offset: e.At.Offset + k})
+			switch last := len(all) - 1; {
+			case c == 0:
+			case last >= 0 && c == all[last].first+char(all[last].n):
+				all[last].n++
+			default:
+				all = append(all, stretch{c, 1})
+			}
+		}
+	}
+	for _, x := range all {
+		t.loaded.unchanged = false
+		t.updateChars(x.first, x.n, func(r *run) { r.deletions++ })
+	}
+	use()
+	for _, x := range all {
+		t.updateChars(x.first, x.n, func(r *run) { r.deletions-- })
+	}
+}
+
 // Revealing calls use while the characters before some cursors are visible, whoever deleted them. Those of invalidated
 // operations stay hidden. use must not apply anything.
 func (t *Text) Revealing(cursors []Cursor, use func()) {

@@ -22,6 +22,9 @@ func (x *inspection) knownDefect(e evidence) *truth.KnownGap {
 			known = truth.GapIn(&x.truth.Hosts[r.host-1], r.life, truth.EditsLoseIntent)
 		}
 	}
+	if known == nil {
+		return x.history.DefectOfSecondCopies(x.host, x.life, x.document.space)
+	}
 	return known
 }
 

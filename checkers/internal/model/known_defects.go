@@ -105,6 +105,25 @@ func (b *History) GapAfter(o *Operation, g truth.Gap) (defect *truth.KnownGap) {
 	return defect
 }
 
+// DefectOfSecondCopies returns the known defect by which a host may show text twice that several devices have rewritten, or nil.
+func (b *History) DefectOfSecondCopies(h sim.HostID, life uint32, space decode.Key) *truth.KnownGap {
+	defect := truth.GapIn(b.Truth.Host(h), life, truth.ShowsSecondCopies)
+	if defect == nil || b.SpaceByID[space] == nil {
+		return nil
+	}
+	first := map[decode.ElementID]*Operation{}
+	for _, o := range b.SpaceByID[space].Ops {
+		switch document := o.RewrittenDocument(); {
+		case document == decode.ElementID{}:
+		case first[document] == nil:
+			first[document] = o
+		case first[document].Chain.Device != o.Chain.Device:
+			return defect
+		}
+	}
+	return nil
+}
+
 // ClockDefect returns the known defect by which a wrong clock may have dated one of the space's checkpoints, or nil.
 func (s *Space) ClockDefect() *truth.KnownGap {
 	if s.history.Truth.AllWork(truth.Clocks, truth.Forever) {

@@ -164,3 +164,11 @@ func (b *History) RetentionStart(deletion *Operation, certified time.Duration) t
 	}
 	return start
 }
+
+// RewrittenDocument returns the document whose restored text an operation writes again, or the zero id.
+func (o *Operation) RewrittenDocument() (document decode.ElementID) {
+	if o.Kind == RestoreKind && len(o.Changes()) > 0 && o.Changes()[0].Code == EditText {
+		return o.Changes()[0].Element
+	}
+	return document
+}

@@ -8,7 +8,18 @@ const VersionsMixForks Gap = "versions-mix-forks"
 // RepeatsInsertions is a defect of apply_block_op after equal concurrent insertions.
 const RepeatsInsertions Gap = "repeats-insertions"
 
+// ShowsSecondCopies is a defect of the views of a document that several devices have rewritten.
+const ShowsSecondCopies Gap = "shows-second-copies"
+
 func textDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V04, released.V05} {
+		rows = append(rows, KnownGap{
+			Gap: ShowsSecondCopies, Build: build, FixedIn: "after " + released.V05,
+			What:       "shows restored text once for each device that has rewritten it",
+			Properties: []string{"convergence/editor-views", "convergence/editor-proposals", "convergence/editor-requests", "intent/typed-once"},
+			Instead:    "One copy remains once such a device has deleted the others.",
+		})
+	}
 	for _, build := range []string{released.V03, released.V04} {
 		rows = append(rows, KnownGap{
 			Gap: RepeatsInsertions, Build: build, FixedIn: released.V05,

@@ -119,6 +119,16 @@ func (s *Store) Keep(log *journal.Log, d *op.Draft, id op.ID, ref Ref) error {
 	return nil
 }
 
+// Held returns an operation's content, if this node has all of it.
+func (s *Store) Held(log *journal.Log, id op.ID, ref Ref) (_ File, held bool) {
+	it := s.find(log, id)
+	if it == nil {
+		return File{}, false
+	}
+	s.load(it, ref)
+	return File{ref, it.chunks, s.Host.Effects()}, it.complete() && !it.unchecked
+}
+
 // announcement is a pin until its operation is saved. It implements op.Enclosure.
 type announcement struct {
 	store   *Store

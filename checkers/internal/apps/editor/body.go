@@ -59,11 +59,15 @@ func (h *history) cutAtMarkers() (x state, hidden map[cursor]bool) {
 	taken := map[apps.ID]bool{document: true}
 	chars := make([]char, 0, len(values)) // of all leaves
 	var inserter *model.Operation
-	position := 0
+	secondCopies := h.secondCopies()
+	position, i := 0, -1 // i counts the characters of the spec's text
 	for _, c := range body.Characters {
-		at, i := cursorOf(c.Op, c.Offset), len(x.visible)
+		at := cursorOf(c.Op, c.Offset)
+		if !c.Hidden {
+			i++
+		}
 		var value rune
-		if c.Hidden {
+		if c.Hidden || secondCopies[at] {
 			marker, isNamed := named[at]
 			if !isNamed {
 				x.spans = append(x.spans, span{at, int32(position), int32(position)})

@@ -71,6 +71,36 @@ func describeAttachment(s *kit.Space, a kit.Args) error {
 	return nil
 }
 
+// Reattachment returns the operation that replaces one of the user's attachments by a copy with a new key. It returns none if
+// the node lacks the data, or the room to store it again.
+func Reattachment(s *kit.Space, store *content.Store, attachment op.Element) []op.Draft {
+	if !showsAttachment(s, attachment) || s.Creator(attachment) != s.Me {
+		return nil
+	}
+	message, _ := s.Target(attachment, attachedTo, messageType)
+	size, hash := s.Int(attachment, "size", 0, maxSize), kit.Decode[[]byte](s, attachment, "hash")
+	d := s.NewDraft("add_attachment")
+	copied := d.Create(attachmentType)
+	d.Set(copied, "name", s.Text(attachment, "name"))
+	d.Set(copied, "media_type", s.Text(attachment, "media_type"))
+	d.Set(copied, "size", size)
+	d.Set(copied, "hash", hash)
+	d.Relate(copied, attachedTo, message)
+	d.Delete(attachment)
+	if ref, stored := s.Content(attachment); stored {
+		_, log := s.Log()
+		file, held := store.Held(log, attachment.Op(), ref)
+		if !held {
+			return nil
+		}
+		data := file.Verified(0, ref.Size, hash)
+		if data == nil || d.Publish(data) != nil {
+			return nil
+		}
+	}
+	return []op.Draft{d.Draft}
+}
+
 // attachmentHost is what fetch_attachment needs from the node.
 type attachmentHost interface {
 	module.Host

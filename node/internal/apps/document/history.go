@@ -22,6 +22,8 @@ type Line struct {
 	Excludes func(op.ID) bool // further ones; may be nil
 	// Overruled are operations that count as undone from the start, and that no Redo brings back.
 	Overruled []op.ID
+	// Rewrites are the document's effective operations for which IsRewrite holds.
+	Rewrites []*op.Operation
 	// Saw reports whether one operation had taken effect for the author of another.
 	Saw func(later, earlier op.ID) bool
 	// Next is an Undo or a Redo that counts as if it followed all operations. It may be zero.
@@ -44,6 +46,8 @@ type History struct {
 	hidden  map[op.ID]bool
 	toggles map[op.ID]toggle // the last Undo or Redo of each operation
 	undone  []op.ID
+
+	secondCopies []op.TextEdit // deletions that count before their withdrawal arrives
 }
 
 // toggle is an Undo or a Redo.
@@ -88,6 +92,7 @@ func ReadHistory(source Source, line Line) *History {
 		h.toggle(id, undoOf(id))
 	}
 	h.undone = slices.DeleteFunc(h.undone, func(id op.ID) bool { return !h.IsUndone(id) })
+	h.secondCopies = h.awaitingWithdrawal()
 	return h
 }
 
@@ -130,6 +135,12 @@ func (h *History) saw(later, earlier op.ID) bool {
 
 // WithBody calls use with the line's text, which use must neither change nor keep.
 func (h *History) WithBody(source Source, use func(*crdt.Text)) {
+	h.withCountedEdits(source, func(body *crdt.Text) {
+		body.Concealing(h.secondCopies, func() { use(body) })
+	})
+}
+
+func (h *History) withCountedEdits(source Source, use func(*crdt.Text)) {
 	g := source(h.Document)
 	if h.Excludes != nil {
 		g.WithText(h.Document, Body, func(id op.ID) bool { return !h.counts(id) || h.IsUndone(id) }, use)

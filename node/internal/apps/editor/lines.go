@@ -78,6 +78,7 @@ func (l line) describe(s *kit.Space) document.Line {
 // describeAsOf is describe for the line as it was in the causal past of an operation, unless that is zero.
 func (l line) describeAsOf(s *kit.Space, asOf op.ID) document.Line {
 	described := document.Line{Document: l.document, Schema: s.Schema(), Cache: &open(s, l.document).cache}
+	described.Rewrites = rewritesOf(s, l.document)
 	if !asOf.IsZero() {
 		described.Excludes = func(id op.ID) bool { return !s.InPastOf(id, asOf) }
 	}

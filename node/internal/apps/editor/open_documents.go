@@ -33,6 +33,9 @@ type openDocuments struct {
 	revisions  graph.Revisions
 	followed   int             // operations of the log
 	checkpoint *finality.Point // the latest that it has followed
+
+	rewrites map[op.Element][]*op.Operation // by document; see document.IsRewrite
+	searched int                            // operations of the log, for those
 }
 
 // follower is the Index through which openDocuments invalidates memos. Its parts are the documents. The editor's modules may
@@ -69,6 +72,19 @@ func open(s *kit.Space, doc op.Element) *openDocument {
 	return x.byID[doc]
 }
 
+// rewritesOf returns the rewrites of an open document.
+func rewritesOf(s *kit.Space, doc op.Element) []*op.Operation {
+	x := kit.State[openDocuments](s, "open documents")
+	g, operations := s.Unrecorded()
+	for ; x.searched < operations; x.searched++ {
+		if o := g.Effective(uint32(x.searched)); o != nil && document.IsRewrite(o) {
+			rewritten := o.Mutations[0].Element
+			x.rewrites[rewritten] = append(x.rewrites[rewritten], o)
+		}
+	}
+	return x.rewrites[doc]
+}
+
 // followLog brings the open documents up to date.
 func (x *openDocuments) followLog(s *kit.Space) {
 	g, operations := s.Unrecorded()
@@ -79,6 +95,8 @@ func (x *openDocuments) followLog(s *kit.Space) {
 		}
 		x.all = nil
 		x.byID = map[op.Element]*openDocument{}
+		x.rewrites = map[op.Element][]*op.Operation{}
+		x.searched = 0
 	}
 	for ; len(x.all) > 0 && x.followed < operations; x.followed++ {
 		o := g.Effective(uint32(x.followed))
@@ -106,6 +124,9 @@ func (x *openDocuments) followCheckpoints(s *kit.Space) {
 }
 
 func (x *openDocuments) follow(s *kit.Space, g *graph.Graph, o *op.Operation) {
+	if document.IsRewrite(o) { // it may change which copies are shown
+		x.invalidate(s, o.Mutations[0].Element)
+	}
 	var edited []*openDocument
 	createsBlocks := false
 	for i := range o.Mutations {

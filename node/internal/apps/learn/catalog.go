@@ -71,3 +71,8 @@ func parts(s *kit.Space, whole op.Element, partType string) []op.Element {
 func byAge(s *kit.Space, a, b op.Element) int {
 	return cmp.Or(cmp.Compare(s.Clock(a), s.Clock(b)), a.Compare(b))
 }
+
+// IsLessonOf reports whether a course would show a lesson in a module, if that were not deleted.
+func IsLessonOf(s *kit.Space, lesson, module op.Element) bool {
+	return wholeOf(s, lesson) == module && isByTeacher(s, lesson, module)
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -16,7 +17,7 @@ type history struct {
 	lists        map[op.PayloadID][]listing // those that name each payload, in the order of the log
 	lastUnread   map[op.Scope]uint32        // the entry with the greatest clock that stays encrypted
 	restorations map[op.Element][]uint32    // of a vertex, or of text in a document
-	rewritten    []op.Element               // the documents with an operation that isRewrite
+	rewritten    []op.Element               // the documents with a rewrite of their text
 	ancestry     map[[2]uint32]bool         // the results of precedes
 }
 
@@ -58,7 +59,7 @@ func (h *history) follow(log *journal.Log, plain graph.Log) {
 func (h *history) addRestoration(o *op.Operation) {
 	e := o.Mutations[0].Element
 	h.restorations[e] = append(h.restorations[e], h.read)
-	if isRewrite(o) && !slices.Contains(h.rewritten, e) {
+	if document.IsRewrite(o) && !slices.Contains(h.rewritten, e) {
 		h.rewritten = append(h.rewritten, e)
 	}
 }

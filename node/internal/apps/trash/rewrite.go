@@ -1,7 +1,6 @@
 package trash
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -16,7 +15,8 @@ import (
 
 // A device may restore something in time, and stay offline until the beacons have erased its text. It then has the last copy, and
 // writes that again before it drops it. Such a rewrite has the kind of a restoration, so that no undo takes it for an edit. Only a
-// message's must be an edit. The domain rules deny the rewrite of what nobody may change, such as a comment or a file.
+// message's must be an edit. The domain rules deny the rewrite of what nobody may change, such as a comment. An attachment
+// cannot change either, so its author replaces it.
 
 // Rewrites returns the operations that save what a device has restored in time, among the newly erased payloads of some entries.
 // The log and the graph must still have those. isWanted can veto the copy of a register.
@@ -37,6 +37,11 @@ func (w *Sweeper) Rewrites(h Host, log *journal.Log, erased []uint32, device op.
 				runs[p.subject] = map[op.ID][]*op.Payload{}
 			}
 			runs[p.subject][p.op.ID] = append(runs[p.subject][p.op.ID], p.Payload)
+		case s.TypeOf(p.subject) == "Attachment":
+			isName := p.Hole == op.RegisterHole && p.op.Mutations[p.Mutation].Prop == "name"
+			if isName && isWanted(crdt.Write{Op: p.op, Index: p.Mutation}) {
+				drafts = append(drafts, h.Reattachment(s.Space, p.subject)...)
+			}
 		case p.Hole == op.RegisterHole && s.isCurrentValue(p) && isWanted(crdt.Write{Op: p.op, Index: p.Mutation}):
 			drafts = append(drafts, s.rewriteOfRegister(p))
 		}
@@ -59,7 +64,7 @@ type restoredDocuments struct {
 // bringsBack reports whether a restoration concerns a payload. Most undos in a document are of other text. If they counted, each of
 // their devices would write a copy.
 func (d restoredDocuments) bringsBack(restoration *op.Operation, p payload) bool {
-	isOfWholeElement := restoration.Kind == op.RestoreElement && !isRewrite(restoration)
+	isOfWholeElement := restoration.Kind == op.RestoreElement && !document.IsRewrite(restoration)
 	if isOfWholeElement || p.Hole != op.TextHole {
 		return true
 	}
@@ -130,32 +135,6 @@ func rewriteOfBody(doc op.Element, edits []op.TextEdit) op.Draft {
 	return d
 }
 
-// isRewrite reports whether an operation that Restores is a rewriteOfBody.
-func isRewrite(o *op.Operation) bool {
-	return o.Kind == op.RestoreElement && o.Mutations[0].Code == op.Text
-}
-
-// copiedCharacter is a character of a rewrite, with its original.
-type copiedCharacter struct {
-	original op.Anchor
-	value    rune
-}
-
-// eachCopy calls visit for the characters that a rewrite inserts.
-func eachCopy(o *op.Operation, visit func(c copiedCharacter, at op.Anchor)) {
-	for pair := range slices.Chunk(o.Mutations[0].Edits, 2) {
-		if len(pair) < 2 || pair[0].Insert || !pair[1].Insert {
-			return
-		}
-		original, at := pair[0].At, op.Anchor{Op: o.ID, Offset: pair[1].Offset}
-		for _, value := range pair[1].Text {
-			visit(copiedCharacter{original: original, value: value}, at)
-			original.Offset++
-			at.Offset++
-		}
-	}
-}
-
 // withdrawSecondCopies returns the edits that leave one copy of what several devices have rewritten: the oldest. Their users sign
 // them, and it does no harm if all do.
 func (s sight) withdrawSecondCopies() (drafts []op.Draft) {
@@ -164,38 +143,21 @@ func (s sight) withdrawSecondCopies() (drafts []op.Draft) {
 		if !s.examines(doc) {
 			continue
 		}
-		rewrites := slices.DeleteFunc(kit.Each(s.restorationsOf([]op.Element{doc}), s.plain.Op), func(o *op.Operation) bool { return !isRewrite(o) })
+		rewrites := slices.DeleteFunc(kit.Each(s.restorationsOf([]op.Element{doc}), s.plain.Op), func(o *op.Operation) bool { return !document.IsRewrite(o) })
 		isOwn := func(o *op.Operation) bool { return s.authorOf(o) == s.Me }
 		isOfOtherDevice := func(o *op.Operation) bool { return o.Device != rewrites[0].Device }
 		if !slices.ContainsFunc(rewrites, isOwn) || !slices.ContainsFunc(rewrites, isOfOtherDevice) {
 			continue
 		}
 		s.graph.WithText(doc, document.Body, nil, func(body *crdt.Text) {
-			for edits := range slices.Chunk(deletionsOfSecondCopies(rewrites, body), maxEdits) {
+			isShown := func(at op.Anchor) bool {
+				after, arrived := body.Position(crdt.CursorAfter(at))
+				return arrived && after > body.Before(crdt.CursorAfter(at))
+			}
+			for edits := range slices.Chunk(document.SecondCopies(rewrites, isShown), maxEdits) {
 				drafts = append(drafts, rewriteOfBody(doc, edits))
 			}
 		})
 	}
 	return drafts
-}
-
-func deletionsOfSecondCopies(rewrites []*op.Operation, body *crdt.Text) (edits []op.TextEdit) {
-	slices.SortFunc(rewrites, func(a, b *op.Operation) int { return cmp.Or(cmp.Compare(a.Clock, b.Clock), a.ID.Compare(b.ID)) })
-	isCopied := map[copiedCharacter]bool{}
-	var next op.Anchor // the character after those of the last edit
-	for _, o := range rewrites {
-		eachCopy(o, func(c copiedCharacter, at op.Anchor) {
-			after, arrived := body.Position(crdt.CursorAfter(at))
-			isShown := arrived && after > body.Before(crdt.CursorAfter(at))
-			if isShown && isCopied[c] {
-				if at != next {
-					edits = append(edits, op.TextEdit{At: at})
-				}
-				edits[len(edits)-1].N++
-				next = op.Anchor{Op: at.Op, Offset: at.Offset + 1}
-			}
-			isCopied[c] = true
-		})
-	}
-	return edits
 }

@@ -43,6 +43,8 @@ func importPrecondition(f *apps.Facts, r *model.Request, args *model.RequestArgs
 		return "the file is not an exported space", false
 	} else if o := f.History.LearnCached(ops[0]); o == nil || o.ID != f.History.SpaceByID[r.Space].Genesis {
 		return "the file is an export of another space", false
+	} else if !o.Is(ops[0]) {
+		return "the file's first operation is damaged", false
 	}
 	return "", true
 }

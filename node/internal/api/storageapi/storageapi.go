@@ -95,7 +95,7 @@ func importSpace(h Host, r module.Request) error {
 		return fmt.Errorf("import_space: the bundle has no operation: %w", damage)
 	}
 	if first, err := h.Store().Open(ops[0]); err != nil {
-		return fmt.Errorf("import_space: the bundle's first operation is damaged: %w", err)
+		return fmt.Errorf("import_space: the bundle's first operation is damaged: %v", err) // not the node's own refusal
 	} else if first.ID != r.Log.Genesis {
 		return errors.New("import_space: the bundle belongs to another space")
 	}

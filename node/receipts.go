@@ -14,7 +14,7 @@ const maxReceiptsPerPush = limits.ReceiptsPerPush
 func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]byte, admitted []*journal.Entry) {
 	commit := false
 	for _, e := range admitted {
-		if n.replica.Owes(e.Op.ID) && n.mayPromise(log, e) {
+		if n.replica.Owes(e.Op.ID) && n.mayPromise(e) {
 			n.journal.Secure(log, e)
 			commit = true
 		}
@@ -28,7 +28,7 @@ func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]by
 			if log.Waiting(o.ID) {
 				n.replica.Owe(l, log.ID, o.ID)
 			}
-		} else if n.mayPromise(log, e) && !n.replica.Asked(l, log.ID, e, n.out) {
+		} else if n.mayPromise(e) && !n.replica.Asked(l, log.ID, e, n.out) {
 			n.journal.Secure(log, e)
 			commit = true
 		}
@@ -41,8 +41,8 @@ func (n *Node) issueReceipts(l *overlay.Link, log *journal.Log, requested [][]by
 }
 
 // mayPromise reports whether the node's copy is whole, and the storage budget has room for a receipt. If not, none is owed, and the author asks others.
-func (n *Node) mayPromise(log *journal.Log, e *journal.Entry) bool {
-	if !n.isWithheld(e.Op) && n.journal.MayPromise(log, e, n.out) {
+func (n *Node) mayPromise(e *journal.Entry) bool {
+	if !n.isWithheld(e.Op) && n.journal.MayPromise(e, n.out) {
 		return true
 	}
 	n.replica.Decline(e.Op.ID)

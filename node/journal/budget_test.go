@@ -104,7 +104,7 @@ func (b *browser) hearStranger() *Entry {
 
 // promise pins an entry for a receipt if the budget allows it.
 func (b *browser) promise(e *Entry) bool {
-	if b.j.MayPromise(b.l, e, &b.out) {
+	if b.j.MayPromise(e, &b.out) {
 		b.j.Secure(b.l, e)
 		b.j.Flush(true, &b.out)
 	}
@@ -197,7 +197,7 @@ func TestAncestorsKeepTheirRoom(t *testing.T) {
 		b.j.Receive(1, b.peer.next(op.SendMessage, b.l.Entries[0].Op).Bytes, &b.out)
 	}
 	e := b.l.Entries[3]
-	if !b.j.MayPromise(b.l, e, &b.out) {
+	if !b.j.MayPromise(e, &b.out) {
 		t.Fatal("no receipt on an empty disk")
 	}
 	b.j.Secure(b.l, e)

@@ -4,14 +4,14 @@ import "github.com/lifegraph-os/lgos-sim/node/step"
 
 // MayPromise reports whether the budget has room for a receipt: to pin the entry, and to write those of its ancestors that are not
 // on the disk, since it cannot be applied without them. If so, the next flush writes these. If not, it says so in a note.
-func (j *Journal) MayPromise(l *Log, e *Entry, out *step.Effects) bool {
+func (j *Journal) MayPromise(e *Entry, out *step.Effects) bool {
 	b := &j.budget
 	if !b.known() {
 		return true
 	}
 	isPinned := e.record&1 == 1 || e.Strict()
 	pinFits := isPinned || j.disk.recordSize(len(e.Op.Bytes))+j.disk.pinnedUnwritten() <= b.sharedRoom(out)
-	if pinFits && j.reserveAncestors(l, e, out) {
+	if pinFits && j.reserveAncestors(j.Log(e.Op.Space), e, out) {
 		return true
 	}
 	n := out.Note(step.NoteWithheld)

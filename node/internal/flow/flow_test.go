@@ -169,3 +169,39 @@ func TestOnePeerCannotMakeALinkSlow(t *testing.T) {
 		}
 	}
 }
+
+func TestPushedBytesAreProbedRarelyOnAFastLink(t *testing.T) {
+	l := &line{rate: 10_000_000, roundTrip: 20 * time.Millisecond}
+	p, probes := l.paths(1)[0], 0
+	for l.now = time.Second; l.now < 11*time.Second; l.now += 30 * time.Millisecond {
+		if p.Push(2<<10, l.now) {
+			probes++
+			l.send(p, 0)
+			l.answerNext()
+		}
+	}
+	if probes < 5 || probes > 10 || p.IsBackedUp(l.now) {
+		t.Errorf("%d probes in 10 s, want about one a second; backed up: %v", probes, p.IsBackedUp(l.now))
+	}
+}
+
+func TestQueueOfALinkThatWasSlowIsPredicted(t *testing.T) {
+	l := &line{rate: 8_000, roundTrip: 20 * time.Millisecond}
+	paths := l.paths(4)
+	l.transfer(paths, 4<<10, time.Minute)
+	for len(l.due) > 0 {
+		l.answerNext()
+	}
+	l.now += time.Minute
+	if l.IsCongested(l.now) {
+		t.Fatal("an idle link is congested")
+	}
+	l.send(paths[0], 2*chunk)
+	if !l.IsCongested(l.now) || !paths[1].IsBackedUp(l.now) {
+		t.Error("4 s of data do not hold up the other paths before any answer has come")
+	}
+	l.answerNext()
+	if paths[1].IsBackedUp(l.now) {
+		t.Error("the link is still backed up after the answer")
+	}
+}

@@ -65,6 +65,13 @@ func TestVersion5DrawsWhatVersion4Fixes(t *testing.T) {
 		{"old owners", 20, func(s *scenarios.Scenario) bool { return isOld(s.Groups[0]) }},
 		{"launchers in several groups", 4, func(s *scenarios.Scenario) bool { return s.Rollout != nil && len(s.Rollout.Groups) > 1 }},
 		{"concurrent work after a late restart", 40, restartsFromSnapshotsBeforeReturn},
+		{"phones and no old hosts", 70, func(s *scenarios.Scenario) bool {
+			hasPhones := slices.ContainsFunc(s.Groups, func(g spec.Group) bool { return g.Name == "travellers" && g.Up <= 1e6 && g.Down <= 1e6 })
+			if hasPhones && slices.ContainsFunc(s.Groups, isOld) {
+				t.Error("a run with phones has old hosts")
+			}
+			return hasPhones
+		}},
 		{"a partition that returns", 10, func(s *scenarios.Scenario) bool {
 			return slices.ContainsFunc(s.Faults, func(f spec.Fault) bool {
 				partition, isPartition := f.Spec.(*fault.PartitionSpec)

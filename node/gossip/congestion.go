@@ -12,17 +12,9 @@ import (
 // isCongested reports whether the uplink has no room for further copies.
 func (b *Broadcast) isCongested() bool { return b.overlay.Uplink().IsCongested(b.now) }
 
-// holdsBack reports whether a copy must wait for the uplink, or for the window of a slow peer. The peer may get it elsewhere meanwhile.
+// holdsBack reports whether a copy must wait for the uplink. A peer that has requested it may get it elsewhere meanwhile.
 func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
-	path := p.Link.Upload()
-	switch {
-	case priority == priorityRights:
-		return false
-	case path.IsLimited(b.now) && !path.HasRoom(b.now) && p.Link.First(p.topic.Space):
-		b.overlay.Probe(p.Link, b.out) // the requests that fill the window may never be answered
-		return true
-	}
-	return path.IsBackedUp(b.now)
+	return priority != priorityRights && p.Link.Upload().IsBackedUp(b.now)
 }
 
 // withdrawCopies removes the queued copies that no peer has requested, and announces them if asked to. A node that is cut off does

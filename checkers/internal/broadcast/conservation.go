@@ -65,7 +65,7 @@ type broadcast struct {
 	hops     uint64 // the most that a first delivery took
 
 	blocked   bool // a host that handled it had a link without credit
-	congested bool // or a slow uplink that had just been saturated
+	congested bool // or a slow link that had just been saturated
 	buffered  bool // some host buffered it until its causal parents arrived
 	evicted   bool // some host dropped it from a full causal buffer, and so could not forward it
 	requested bool // some host had to request it

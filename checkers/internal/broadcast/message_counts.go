@@ -16,7 +16,7 @@ const (
 	skipDisturbed  = "fault, loss or overlay change"
 	skipNoTree     = "no spanning tree"
 	skipNoCredit   = "no send credit"
-	skipCongested  = "a slow uplink was saturated"
+	skipCongested  = "a slow link was saturated"
 	skipEvicted    = "evicted from a causal buffer"
 	skipNotAlone   = "concurrent broadcast or tree repair"
 )

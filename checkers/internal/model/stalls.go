@@ -18,13 +18,14 @@ const StallEvents = sim.OnSend | sim.OnPacket | sim.OnDrained
 // the network's latency, the sender had no credit, or its slow uplink was saturated. No formula bounds that time, because a message also waits for the
 // retransmissions of all those before it.
 type Stalls struct {
-	truth    truth.Index
-	crossing time.Duration
-	conns    *Connections
-	flows    []map[sim.HostID]*flow // by host, then by peer
-	uplinks  []slowUplink           // by host
-	last     eventKey
-	sent     uint64 // reliable messages between honest hosts
+	truth     truth.Index
+	crossing  time.Duration
+	conns     *Connections
+	flows     []map[sim.HostID]*flow // by host, then by peer
+	uplinks   []slowLink             // by host
+	downlinks []slowLink
+	last      eventKey
+	sent      uint64 // reliable messages between honest hosts
 }
 
 // flow is the traffic from one host to another, over all their connections.
@@ -56,7 +57,9 @@ func fingerprintOf(e *sim.Event, message []byte) fingerprint {
 }
 
 func newStalls(t *truth.Truth, conns *Connections) *Stalls {
-	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, conns: conns, uplinks: make([]slowUplink, len(t.Hosts)+1)}
+	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, conns: conns}
+	s.uplinks = make([]slowLink, len(t.Hosts)+1)
+	s.downlinks = make([]slowLink, len(t.Hosts)+1)
 	for range len(t.Hosts) + 1 {
 		s.flows = append(s.flows, map[sim.HostID]*flow{})
 	}
@@ -72,7 +75,7 @@ func (s *Stalls) Observe(e *sim.Event) {
 	switch now := e.Key.At; e.Kind {
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
-		s.loadUplink(e.Host, len(out.Bytes), now)
+		s.loadLinks(e.Host, out, now)
 		if f := s.flowOn(e.Host, out.Conn); f != nil && out.Channel == step.Reliable {
 			s.sent++
 			f.inFlight = append(f.inFlight, sentMessage{number: s.sent, conn: out.Conn, due: now + s.crossing, content: fingerprintOf(e, out.Bytes)})

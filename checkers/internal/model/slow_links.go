@@ -1,0 +1,57 @@
+package model
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// slowLink records when one direction of a host's slow link was saturated. A node then holds back what it would send on any of its
+// connections, so no message in flight shows the wait. The properties about backlogs and repeats bound what it may fill the link with.
+type slowLink struct {
+	freeAt    time.Duration // when all that was sent has passed
+	saturated []truth.Pause
+}
+
+// loadLinks queues a message on its sender's uplink and its receiver's downlink.
+func (s *Stalls) loadLinks(h sim.HostID, out *step.Send, now time.Duration) {
+	if s.truth.Net.Rates == nil || int(h) >= len(s.uplinks) {
+		return
+	}
+	up, _ := s.truth.Net.Rates(h)
+	s.load(&s.uplinks[h], up, len(out.Bytes), now)
+	if c := s.conns.Get(h, out.Conn); c != nil && c.Peer != 0 && int(c.Peer) < len(s.downlinks) {
+		_, down := s.truth.Net.Rates(c.Peer)
+		s.load(&s.downlinks[c.Peer], down, len(out.Bytes), now)
+	}
+}
+
+// load queues a message on a link with a rate in bit/s, if that is slow.
+func (s *Stalls) load(l *slowLink, rate float64, bytes int, now time.Duration) {
+	const headers, longQueue = 113, 250 * time.Millisecond
+	if rate == 0 || rate > truth.SlowRate {
+		return
+	}
+	l.freeAt = max(l.freeAt, now) + time.Duration(float64(bytes+headers)*8e9/rate)
+	if l.freeAt-now < longQueue {
+		return
+	}
+	until := l.freeAt + s.truth.Node.Retry // what was held back goes with the next retry at the latest
+	if last := len(l.saturated) - 1; last >= 0 && now <= l.saturated[last].End {
+		l.saturated[last].End = until
+		return
+	}
+	l.saturated = append(l.saturated, truth.Pause{Begin: now, End: until})
+}
+
+func (l *slowLink) wasSaturated(since time.Duration) bool {
+	return len(l.saturated) > 0 && l.saturated[len(l.saturated)-1].End >= since
+}
+
+// WasSaturated reports whether a host's slow link has been saturated at or after a time. A node sees only round trips, so it cannot
+// tell in which direction.
+func (s *Stalls) WasSaturated(h sim.HostID, since time.Duration) bool {
+	return s.uplinks[h].wasSaturated(since) || s.downlinks[h].wasSaturated(since)
+}

@@ -1,12 +1,12 @@
 package scenarios
 
 import (
-	"time"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )

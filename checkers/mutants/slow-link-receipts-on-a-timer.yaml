@@ -7,6 +7,6 @@ also:
     find: "return l.Version >= wire.V5 && l.First(space)"
     replace: "return l.Version < wire.V1 && l.First(space)"
 scenario: scenarios/testdata/slow-links/backlog-to-neighbours.yaml
-caught_by: delivery
-property: delivery/bounded-repeats
+caught_by: assertions
+says: bytes sent
 silent: [policy]

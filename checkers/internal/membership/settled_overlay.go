@@ -35,7 +35,12 @@ func (o *Overlay) topology(space decode.Key, anyConn bool) (g topology) {
 	uses := func(a, b sim.HostID) bool {
 		return anyConn || !o.hosts[a].hasViews || o.hosts[a].entry(space, b) != nil
 	}
+	const usualDegree = 8
 	g.edges = make([][]int, len(g.hosts))
+	room := make([]int, usualDegree*len(g.hosts))
+	for i := range g.edges {
+		g.edges[i] = room[i*usualDegree : i*usualDegree : (i+1)*usualDegree]
+	}
 	for i, h := range g.hosts {
 		for _, c := range o.conns.AllOpen(h) {
 			if k := position[c.Peer] - 1; k > i && uses(h, c.Peer) && uses(c.Peer, h) && !slices.Contains(g.edges[i], k) {

@@ -147,7 +147,7 @@ func TestPlansKeepTheirRates(t *testing.T) {
 
 // A new plan has downlinks that keep to their rates. A stored plan that names no model keeps the one with which it was made.
 func TestPlansKeepTheirDownlinks(t *testing.T) {
-	s, err := Parse("s.yaml", []byte(twoHosts("down: 200 kbit/s", "", "network: {latency: 10ms, congestion: true}")))
+	s, err := Parse("s.yaml", []byte(twoHosts("down: 200 kbit/s", "down: 200 kbit/s", "network: {latency: 10ms, congestion: true}")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -171,7 +171,7 @@ func TestPlansKeepTheirDownlinks(t *testing.T) {
 		}
 		b.config.Net.ArriveSegments(time.Minute, 1, 25_000)
 		second := b.config.Net.ArriveSegments(time.Minute, 1, 25_000) - time.Minute
-		if queues := second > time.Second; queues != wantsQueue {
+		if queues := second > time.Second/2; queues != wantsQueue {
 			t.Errorf("the second of two messages of 25 kB is %v late in\n%s", second, plan)
 		}
 	}

@@ -4,8 +4,8 @@ find: "case !s.IsCarried():"
 replace: "case s.IsOpen():"
 also:
   - file: node/replica/receipt_backlog.go
-    find: "return l.Version >= wire.V5 && l.First(space)"
-    replace: "return l.Version < wire.V1 && l.First(space)"
+    find: "return isMeasured(l) && l.First(space)"
+    replace: "return l.Version == 0 && l.First(space)"
 scenario: scenarios/testdata/slow-links/backlog-to-neighbours.yaml
 caught_by: assertions
 says: bytes sent

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -103,7 +104,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			continue
 		}
 		l := q.host.Links.Reach(b, out)
-		if l == nil || l.Version < wire.V3 || !l.Open(r.space.log.ID) || !l.Roomy() {
+		if l == nil || !feature.ProtocolLayers.InProtocol(l.Version) || !l.Open(r.space.log.ID) || !l.Roomy() {
 			continue
 		}
 		switch isDue := v.isDue(l, now); {

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // A request carries its whole operation. So writes that the links' windows cannot take yet are held, and then go in order to the
@@ -57,13 +57,16 @@ func (p *pendingWrite) sentOn(c step.Conn) *sentRequest {
 	return &p.sent[i]
 }
 
+// isMeasured reports whether requests on a link are registered with its path.
+func isMeasured(l *overlay.Link) bool { return feature.PacedReceipts.InProtocol(l.Version) }
+
 // isPaced reports whether requests on a link keep to its window. Only a neighbour answers probes, and links to node
 // releases before 5 keep their fixed period.
-func isPaced(l *overlay.Link, space op.SpaceID) bool { return l.Version >= wire.V5 && l.First(space) }
+func isPaced(l *overlay.Link, space op.SpaceID) bool { return isMeasured(l) && l.First(space) }
 
 // noteSent records a request on a link.
 func (r *Replica) noteSent(p *pendingWrite, l *overlay.Link, now time.Duration) {
-	if l.Version < wire.V5 {
+	if !isMeasured(l) {
 		return
 	}
 	key := receiptKey(p.entry.Op.ID)
@@ -146,7 +149,7 @@ func (r *Replica) sendHeld(now time.Duration, out *step.Effects) {
 // preferredLinks returns the links that are not silent, those first on which the most receipts have come.
 func (r *Replica) preferredLinks(now time.Duration) []*overlay.Link {
 	links := slices.DeleteFunc(slices.Clone(r.overlay.Links()), func(l *overlay.Link) bool {
-		return l.Version >= wire.V5 && l.Upload().IsSilent(r.cfg.Retry, now)
+		return isMeasured(l) && l.Upload().IsSilent(r.cfg.Retry, now)
 	})
 	slices.SortStableFunc(links, func(a, b *overlay.Link) int { return cmp.Compare(r.receipts[b.Conn], r.receipts[a.Conn]) })
 	return links
@@ -200,7 +203,7 @@ func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
 // answer to a probe shows that a request may be repeated.
 func (r *Replica) probeSilent(links []*overlay.Link, now time.Duration, out *step.Effects) {
 	for _, l := range links {
-		if l.Version >= wire.V5 && l.Upload().IsSilent(r.cfg.Retry, now) {
+		if isMeasured(l) && l.Upload().IsSilent(r.cfg.Retry, now) {
 			r.overlay.Probe(l, out)
 		}
 	}

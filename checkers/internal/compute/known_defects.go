@@ -82,3 +82,16 @@ func (c *Checker) lateWorkDefect(w lateWork) *truth.KnownGap {
 func (v *privateTasks) unaskedDefect(t *task) *truth.KnownGap {
 	return truth.GapIn(v.History.Truth.Host(t.host), v.hosts[t.host].life, truth.RedrawsFailedWorkers)
 }
+
+// indexDefect returns the known defect by which a settlement has taken a false index for a tie, or nil.
+func (v *privateTasks) indexDefect(s *settlement) *truth.KnownGap {
+	return truth.GapIn(v.History.Truth.Host(s.task.host), s.life, truth.TrustsLastIndex)
+}
+
+// convictionDefect returns the known defect by which a requester overlooks a result that is wrong only in an index, or nil.
+func (v *privateTasks) convictionDefect(a *attempt, isOnlyIndex bool) *truth.KnownGap {
+	if !isOnlyIndex {
+		return nil
+	}
+	return truth.GapIn(v.History.Truth.Host(a.task.host), a.life, truth.TrustsLastIndex)
+}

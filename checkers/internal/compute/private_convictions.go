@@ -171,7 +171,7 @@ func (a *attempt) isOverruled(r *result, hasFalseIndex bool) bool {
 
 // checkConvicted checks that a wrong result convicted its worker if it answered a probe, or if a referee then decided
 // the task. The result must be one that the requester has certainly looked at.
-func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
+func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End, isOnlyIndex bool) {
 	t, p := a.task, v.p.cheaterConvicted
 	_, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
 	if convicted {
@@ -183,7 +183,7 @@ func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End) {
 		v.excuse.byzantineValidator.If(v.hasByzantineValidator(t.space)),
 		v.excuse.hostDown.If(v.History.Lives[t.host] != a.life || !end.View.Up(t.host)),
 	)
-	p.FailUnless(excuse, t.violation(r.at, a.peer),
+	p.FailUnless(excuse, t.violation(r.at, a.peer).Known(v.convictionDefect(a, isOnlyIndex)),
 		"host %d did not convict host %d, whose result in task %s a referee's answer contradicted", t.host, a.peer, t)
 }
 

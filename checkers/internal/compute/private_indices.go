@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
@@ -44,9 +43,4 @@ func cosine(a, b []float32) float64 {
 		return 0
 	}
 	return dot(a, b) / math.Sqrt(dot(a, a)*dot(b, b))
-}
-
-// indexDefect returns the known defect by which a settlement has taken a false index for a tie, or nil.
-func (v *privateTasks) indexDefect(s *settlement) *truth.KnownGap {
-	return truth.GapIn(v.History.Truth.Host(s.task.host), s.life, truth.TrustsLastIndex)
 }

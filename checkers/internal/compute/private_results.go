@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -293,10 +292,9 @@ func (v *privateTasks) checkResults(t *task, end sim.End) (wrong int) {
 		if (isWrong || hasFalseIndex) && a.role == step.TaskAssigned {
 			wrong++
 		}
-		failsScoring := hasFalseIndex && truth.GapIn(v.History.Truth.Host(t.host), a.life, truth.TrustsLastIndex) == nil
-		isExposed := a.role == step.TaskProbed && (isWrong || failsScoring) || a.role == step.TaskAssigned && a.isOverruled(r, failsScoring)
+		isExposed := a.role == step.TaskProbed && (isWrong || hasFalseIndex) || a.role == step.TaskAssigned && a.isOverruled(r, hasFalseIndex)
 		if isExposed && r.timely && r.hasData && v.signed(a, r) {
-			v.checkConvicted(a, r, end)
+			v.checkConvicted(a, r, end, hasFalseIndex && !isWrong)
 		}
 	}
 	return wrong

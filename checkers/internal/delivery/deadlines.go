@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"cmp"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -166,8 +165,7 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 				continue
 			}
 			p.Check()
-			defect := cmp.Or(stranded.Defect(t.op), d.History.DefectWhileEclipsed(r.Host))
-			p.Fail(report.At(due, r.Host, t.op.Host).Ops(t.op.ID).Missing(due).Want("delivery by %v", due).Got("none").Known(defect),
+			p.Fail(report.At(due, r.Host, t.op.Host).Ops(t.op.ID).Missing(due).Want("delivery by %v", due).Got("none").Known(d.missingDefect(r.Host, t.op, stranded)),
 				"operation %s (%s), authored at %v by host %d, never reached host %d", t.op, t.op.Kind, t.op.At, t.op.Host, r.Host)
 		}
 	}

@@ -1,6 +1,9 @@
 package delivery
 
 import (
+	"cmp"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -26,4 +29,9 @@ func (d *Checker) backlogDefect(h sim.HostID) *truth.KnownGap {
 		}
 	}
 	return nil
+}
+
+// missingDefect returns the known defect that explains why an operation has never reached a host, or nil.
+func (d *Checker) missingDefect(h sim.HostID, o *model.Operation, stranded *model.Stranded) *truth.KnownGap {
+	return cmp.Or(stranded.Defect(o), d.History.DefectWhileEclipsed(h))
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -42,7 +43,7 @@ func (d *Checker) checkCopy(e *sim.Event, conn step.Conn, sent carriedCopy) {
 	if x == nil || !d.honest(e.Host) || !d.honest(x.Peer) {
 		return
 	}
-	if x.protocol < 5 {
+	if !feature.PacedReceipts.InSchema(uint8(x.protocol)) {
 		p.Skip("the link has a protocol before 5")
 		return
 	}

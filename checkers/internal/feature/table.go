@@ -24,6 +24,7 @@ const (
 	Invitations
 	MessageTimes
 	Promises
+	PacedReceipts
 
 	Demotions
 
@@ -90,6 +91,7 @@ var table = [count]Row{
 	Invitations:     {"Invitations", 5, 1},
 	MessageTimes:    {"MessageTimes", 5, 1},
 	Promises:        {"Promises", 5, 1},
+	PacedReceipts:   {"PacedReceipts", 5, 1},
 
 	Demotions: {"Demotions", 5, 2},
 

@@ -168,8 +168,12 @@ func (b *History) gapInAnyBoot(h sim.HostID, g truth.Gap) (gap *truth.KnownGap) 
 func (b *History) DefectAmongManyHeads(denied *Request) *truth.KnownGap {
 	const maxParents = 64
 	chains := 0
-	for _, o := range b.Ops {
-		if o.Header.Seq == 1 && decode.ToKey(o.Header.Space) == denied.Space && o.At <= denied.RepliedAt {
+	space := b.SpaceByID[denied.Space]
+	if space == nil {
+		return nil
+	}
+	for _, o := range space.Ops {
+		if o.Header.Seq == 1 && o.At <= denied.RepliedAt {
 			chains++
 		}
 	}
@@ -195,6 +199,24 @@ func (b *History) DefectWhileEclipsed(h sim.HostID) *truth.KnownGap {
 	}
 	if !isSurrounded {
 		return nil
+	}
+	return gap
+}
+
+// Defect returns the known defect that explains why a durable write is stranded, or nil. Each of its holders that has not failed
+// must have that defect, and have left a lost ancestor off its disk.
+func (s *Stranded) Defect(o *Operation) (gap *truth.KnownGap) {
+	if o == nil || s.isReplicated(o) {
+		return nil
+	}
+	for _, h := range o.holders {
+		if s.hasFailed(h, o) {
+			continue
+		}
+		gap = truth.GapIn(s.history.Truth.Host(h), s.history.Lives[h], truth.ReceiptsWithoutAncestors)
+		if gap == nil || !s.lacksLostAncestor(h, o) {
+			return nil
+		}
 	}
 	return gap
 }

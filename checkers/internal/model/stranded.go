@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -48,24 +47,6 @@ func (s *Stranded) Has(o *Operation) bool {
 		s.stranded[o.ID] = stranded
 	}
 	return stranded
-}
-
-// Defect returns the known defect that explains why a durable write is stranded, or nil. Each of its holders that has not failed
-// must have that defect, and have left a lost ancestor off its disk.
-func (s *Stranded) Defect(o *Operation) (gap *truth.KnownGap) {
-	if o == nil || s.isReplicated(o) {
-		return nil
-	}
-	for _, h := range o.holders {
-		if s.hasFailed(h, o) {
-			continue
-		}
-		gap = truth.GapIn(s.history.Truth.Host(h), s.history.Lives[h], truth.ReceiptsWithoutAncestors)
-		if gap == nil || !s.lacksLostAncestor(h, o) {
-			return nil
-		}
-	}
-	return gap
 }
 
 // isGuaranteed reports whether an operation was reported as durable, and is still owed to the replicas for that reason.

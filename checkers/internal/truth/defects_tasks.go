@@ -27,7 +27,7 @@ func taskDefects() (rows []KnownGap) {
 		rows = append(rows, KnownGap{
 			Gap: TrustsLastIndex, Build: build, FixedIn: "after " + released.V05,
 			What:       "accepts any index for the last place of a top-k",
-			Properties: []string{"compute/task-correct-result"},
+			Properties: []string{"compute/task-correct-result", "compute/task-cheater-convicted"},
 			Instead:    "The scores are right.",
 		})
 	}

@@ -26,6 +26,7 @@ const (
 	Invitations
 	MessageTimes
 	Promises
+	PacedReceipts
 
 	Demotions
 
@@ -92,6 +93,7 @@ var table = [count]Row{
 	Invitations:     {"Invitations", 5, op.CharterV1, "[Invitations](identities.md#invitations)"},
 	MessageTimes:    {"MessageTimes", 5, op.CharterV1, "Views show when a message was written"},
 	Promises:        {"Promises", 5, op.CharterV1, "[Deletions](apps.md#deletions) leave other elements alone; notifications and presence follow edits and crashes"},
+	PacedReceipts:   {"PacedReceipts", 5, op.CharterV1, "Requests for receipts [follow the link](#waiting-on-peers)"},
 
 	Demotions: {"Demotions", 5, op.CharterV2, "[Demotions and renewals](security.md#demotions-and-renewals), and quotas in sealed spaces"},
 

@@ -65,8 +65,12 @@ func TestWishesHaveAQuota(t *testing.T) {
 					c.Control(c.meet(conn, p, wire.V3, join), &wire.IWant{Space: c.log.ID, Ops: []wire.Mention{{ID: shortID(large.ID)}}})
 					c.Flush()
 				}
-				to, _ := c.sent()
-				bytes += len(to) * len(large.Bytes)
+				_, frames := c.sent()
+				for _, f := range frames {
+					if len(f) > len(large.Bytes) { // not a probe
+						bytes += len(large.Bytes)
+					}
+				}
 				c.side.overlay.Down(&step.ConnDown{Conn: conn}, &c.side.out)
 			}
 			return bytes

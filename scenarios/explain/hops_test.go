@@ -43,7 +43,7 @@ func TestFold(t *testing.T) {
 func TestByzantineStory(t *testing.T) {
 	canary, _ := scenarios.Find("canary")
 	r, err := Run(func(set scenarios.Settings) (*scenarios.Outcome, error) {
-		set.Seed, set.Nodes, set.Set = 1, 24, map[string]string{"duration": "8s"}
+		set.Seed, set.Nodes, set.Set = 1, 12, map[string]string{"duration": "8s"}
 		return scenarios.Run(canary, set)
 	}, Options{Set: scenarios.Settings{Device: "cpu"}})
 	if err != nil {

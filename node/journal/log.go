@@ -65,6 +65,8 @@ type Log struct {
 	ancestry ancestry
 	upgrades upgrades
 	replaced []uint32 // see TakeReplaced
+
+	names *queueNames // nil until the queues are reported
 }
 
 func newLog(genesis *op.Operation, lowered *limits.Lowered) *Log {

@@ -55,6 +55,7 @@ func hashPlans(t *testing.T, generator int, golden []string) (lines []string) {
 		// How a run is checked may change.
 		p.Scenario.Waive, p.Scenario.Durable, p.Scenario.DurableWhy = nil, 0, ""
 		p.Plan.Samples, p.Plan.End = nil, p.Plan.Calm
+		p.Scenario.Network.Downlinks = "" // the simulator's model, which no generator chooses
 		text, err := p.Bytes()
 		if err != nil {
 			t.Fatalf("recipe %v: %v", recipe, err)

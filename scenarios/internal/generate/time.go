@@ -21,6 +21,8 @@ const (
 	maxFaultyDayHosts = 4
 
 	dayOneIn = 11 // of the runs that can afford it, which makes about one in 200 of all
+
+	dayOneInVersion5 = 4 // fewer of its runs are small enough
 )
 
 // supplyTime lets time pass in some runs: in gaps between their work, and in a tail after it.
@@ -30,8 +32,12 @@ func (x *draft) supplyTime(s *spec.Scenario) {
 	}
 	const workBefore, workAfter = 4 * time.Second, 2 * time.Second
 	at := x.Time("start of the gap", workBefore, s.Duration-workAfter)
+	odds := dayOneIn
+	if x.Version >= 5 {
+		odds = dayOneInVersion5
+	}
 	switch {
-	case x.affordsDay(s, at) && x.OneIn("day", dayOneIn):
+	case x.affordsDay(s, at) && x.OneIn("day", odds):
 		x.supplyGap(s, spec.Gap{At: at, Length: dayGap})
 	case x.OneIn("gap", 9):
 		if x.OneIn("earlier gap", 3) {

@@ -162,7 +162,7 @@ func TestShardsShareTheBenchmarks(t *testing.T) {
 	if !slices.Equal(slices.Compact(metrics), slices.Sorted(slices.Values(performanceMetrics()))) {
 		t.Errorf("the metrics are %q", metrics)
 	}
-	if !slices.Equal(names, []string{"calm-gossip", "gate-partition", "calm-checkpoints", "gate-old-workers", "calm-tasks", "gate-late-joiner"}) {
+	if !slices.Equal(names, []string{"calm-gossip", "gate-partition", "calm-checkpoints", "gate-slow-link", "calm-tasks", "gate-old-workers", "gate-late-joiner"}) {
 		t.Errorf("the scenarios are %q", names)
 	}
 }

@@ -22,7 +22,7 @@ const (
 
 	dayOneIn = 11 // of the runs that can afford it, which makes about one in 200 of all
 
-	dayOneInVersion5 = 4 // fewer of its runs are small enough
+	dayOneInVersion5 = 2 // fewer of its runs are small enough
 )
 
 // supplyTime lets time pass in some runs: in gaps between their work, and in a tail after it.

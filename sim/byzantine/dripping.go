@@ -12,7 +12,6 @@ import (
 // dripper is a Boaster that supplies what it is asked for, but only one frame of operations or of a file at a time, each just
 // before the least timeout. It hopes that its victim takes it for a slow link, and asks nobody else.
 type dripper struct {
-	honest
 	held      []step.Send // oldest first
 	isDripped bool        // the timer is set
 }

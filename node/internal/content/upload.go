@@ -62,7 +62,8 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 // watchUplink ends the offers to a single host if the uplink has room for more. That host may be slow, or trickle on purpose.
 func (s *Store) watchUplink(it *item) {
 	u := &it.upload
-	if u.probedAt != 0 && s.Host.Uplink().WasIdleSince(u.probedAt) {
+	uplink := s.Host.Uplink()
+	if u.probedAt != 0 && uplink.WasIdleSince(u.probedAt) && !uplink.IsCongested(s.Host.Now()) {
 		u.idle++
 	} else {
 		u.idle = 0

@@ -81,19 +81,22 @@ func (b *Broadcast) takeCarried(c carriedOp) (x queuedOp, isQueued bool) {
 	return x, false
 }
 
-// moveBehindCopy moves the frame that was sent last to just behind the previous one on its connection. A reference would otherwise
+// moveBehindCopy moves the frame that was sent last to just behind the last copy on its connection. A reference would otherwise
 // leave the uplink after the copies for all other links, and its receiver would pass the operation on no sooner.
 func moveBehindCopy(out *step.Effects) {
 	last := len(out.List) - 1
 	reference := out.List[last].(*step.Send)
 	for i := last - 1; i >= 0; i-- {
-		if previous, is := out.List[i].(*step.Send); is && previous.Conn == reference.Conn {
+		previous, isSend := out.List[i].(*step.Send)
+		if isSend && previous.Conn == reference.Conn && !isProbe(previous) {
 			copy(out.List[i+2:], out.List[i+1:last])
 			out.List[i+1] = reference
 			return
 		}
 	}
 }
+
+func isProbe(s *step.Send) bool { return wire.KindName(s.Bytes) == "neighbour" }
 
 // onReference handles a reference as a copy or, if the journal has not kept the operation, as an announcement.
 func (t *Topic) onReference(p *Peer, x wire.Payload) {

@@ -199,6 +199,18 @@ func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
 	return r.isCongested(now) && (p.isHeld || r.countMissing(p, now) <= 0)
 }
 
+// probeUplink follows the requests that were just sent with probes, if late receipts suggest that the uplink is slow.
+func (r *Replica) probeUplink(now time.Duration, out *step.Effects) {
+	if !r.overlay.Uplink().NeedsProbes(now) {
+		return
+	}
+	for _, l := range r.targets {
+		if isMeasured(l) {
+			r.overlay.Probe(l, out)
+		}
+	}
+}
+
 // probeSilent probes the neighbours that have left requests unanswered. One that declines a receipt says nothing, so only the
 // answer to a probe shows that a request may be repeated.
 func (r *Replica) probeSilent(links []*overlay.Link, now time.Duration, out *step.Effects) {

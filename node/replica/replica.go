@@ -170,6 +170,7 @@ func (r *Replica) send(p *pendingWrite, now time.Duration, out *step.Effects) {
 		r.addToBatches(p, now, out)
 	} else if len(r.targets) > 0 {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)
+		r.probeUplink(now, out)
 	}
 }
 

@@ -1,23 +1,26 @@
 package flow
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// slowMemory is for how long a link counts as slow after the last answer that met a queue.
-const slowMemory = 6 * time.Second
+const (
+	slowMemory    = 6 * time.Second  // for how long a link counts as slow after the last answer that met a queue
+	carriedMemory = 10 * time.Second // for how long a link is taken to keep a rate that it has reached
+)
 
 // congestion is the evidence that a queue stands on the node's own link. One peer's late answers do not show that, since the queue
 // may be at that peer. Neither does a single pause, after which all answers are late at once.
 type congestion struct {
 	promptSince time.Duration // when the latest request that was answered promptly had been sent
 
-	firstPeer step.Addr     // whose answer was the first to meet a queue since then; 0 if there is none
-	firstAt   time.Duration // of that answer
-	isShared  bool          // so has another peer's
-	persists  bool          // so has that to a request which was sent after firstAt
+	carried   int64 // the highest recent rate of one path, in bytes per second
+	carriedAt time.Duration
+
+	proof
 
 	isSlow      bool
 	slowAt      time.Duration // of the last answer that met a queue
@@ -32,6 +35,9 @@ type answer struct {
 	isFirst   bool          // on its path
 }
 
+// isLate reports whether an answer has taken longer than jitter explains. Jitter grows with the distance.
+func (x answer) isLate() bool { return x.excess >= max(promptDelay, x.delay-x.excess) }
+
 // IsSlow reports whether the answers of several peers keep waiting in a queue.
 func (a *Access) IsSlow(now time.Duration) bool { return a.isSlow && now < a.evidenceUntil() }
 
@@ -40,10 +46,16 @@ func (a *Access) IsCongested(now time.Duration) bool {
 	return a.IsSlow(now) && a.inFlight() > 0 || a.backlog(now) > queueTarget
 }
 
+// NeedsProbes reports whether answers have been late, and only probes behind the next requests can show that the link is the cause.
+func (a *Access) NeedsProbes(now time.Duration) bool {
+	return a.firstAt != 0 && now < a.evidenceUntil() && now+slowMemory >= a.provenUntil
+}
+
 // WasIdleSince reports whether a request that was sent at or after a time has met no queue.
 func (a *Access) WasIdleSince(t time.Duration) bool { return a.promptSince >= t }
 
 func (a *Access) observeQueue(r *Request, x answer) {
+	a.noteCarried(r.pathRate(x.at), x.at)
 	overtakesMuch := r.ahead >= bulkBytes && r.sharedEnd-int64(r.ahead)-a.passed >= bulkBytes
 	switch {
 	case x.delay < promptDelay:
@@ -53,8 +65,23 @@ func (a *Access) observeQueue(r *Request, x answer) {
 		a.forgetQueue()
 	case !x.isFirst && x.excess < promptDelay/4 && !a.IsSlow(x.at): // a distant peer is never prompt
 		a.forgetQueue()
-	case x.excess >= promptDelay && r.sharedAhead >= bulkBytes:
+	case x.isLate() && a.couldQueue(r.sharedAhead, x.at):
 		a.onQueued(r, x)
+	}
+}
+
+// couldQueue reports whether some bytes are enough to hold up the link. If they are not, a late answer has waited elsewhere.
+func (c *congestion) couldQueue(bytes int, now time.Duration) bool {
+	if now < c.carriedAt+carriedMemory && transferTime(bytes, c.carried) < promptDelay/2 {
+		return false
+	}
+	return bytes >= bulkBytes
+}
+
+// noteCarried takes a rate that the link has certainly reached.
+func (c *congestion) noteCarried(rate int64, now time.Duration) {
+	if rate >= c.carried || now >= c.carriedAt+carriedMemory {
+		c.carried, c.carriedAt = max(rate, 1), now
 	}
 }
 
@@ -63,20 +90,41 @@ func (c *congestion) evidenceUntil() time.Duration {
 	return c.slowAt + min(slowMemory+c.slowDelay, rateMemory)
 }
 
-func (c *congestion) forgetQueue() {
-	c.firstPeer, c.isShared, c.persists, c.isSlow = 0, false, false, false
-}
+func (c *congestion) forgetQueue() { c.proof, c.isSlow = proof{}, false }
 
 func (c *congestion) onQueued(r *Request, x answer) {
-	if c.firstPeer == 0 || x.at >= c.evidenceUntil() {
+	if c.firstAt == 0 || x.at >= c.evidenceUntil() {
 		c.forgetQueue()
-		c.firstPeer, c.firstAt = r.path.peer, x.at
+		c.firstAt = x.at
 	}
-	c.isShared = c.isShared || r.path.peer != c.firstPeer
-	c.persists = c.persists || r.sentAt >= c.firstAt
-	if c.isShared && c.persists {
+	if c.take(r, x); c.isComplete() {
 		c.provenUntil = x.at + rateMemory
 	}
 	c.isSlow = c.isSlow || x.at < c.provenUntil
 	c.slowAt, c.slowDelay = x.at, x.delay
 }
+
+// proof collects the late answers since the last prompt one.
+type proof struct {
+	firstAt time.Duration // of the first; 0 if there is none
+
+	answers   int       // that count
+	firstPeer step.Addr // whose answer was the first to count
+	isShared  bool      // another peer's has counted too
+	persists  bool      // so has that to a request which was sent after firstAt
+}
+
+// take counts a late answer, unless something else explains it better. A peer gives a receipt only when it has the operation's
+// parents, and an outage delays an answer for longer than any queue would.
+func (p *proof) take(r *Request, x answer) {
+	if r.key.Kind == Receipt || x.excess > promptDelay+transferTime(r.sharedAhead, MinRate) {
+		return
+	}
+	p.answers++
+	p.firstPeer = cmp.Or(p.firstPeer, r.path.peer)
+	p.isShared = p.isShared || r.path.peer != p.firstPeer
+	p.persists = p.persists || r.sentAt >= p.firstAt
+}
+
+// isComplete reports whether the answers show a queue on the node's own link. A lossy link often retransmits two in a row.
+func (p *proof) isComplete() bool { return p.answers >= 3 && p.isShared && p.persists }

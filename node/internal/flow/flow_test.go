@@ -205,3 +205,41 @@ func TestQueueOfALinkThatWasSlowIsPredicted(t *testing.T) {
 		t.Error("the link is still backed up after the answer")
 	}
 }
+
+func TestLateAnswersThatProveNoQueue(t *testing.T) {
+	const usual = 100 * time.Millisecond
+	for _, c := range []struct {
+		name        string
+		kind        Kind
+		first, late time.Duration
+		wantSlow    bool
+	}{
+		{"probes behind a queue", Probe, usual, time.Second, true},
+		{"receipts that wait for parents", Receipt, usual, time.Second, false},
+		{"jitter of a long path", Probe, 700 * time.Millisecond, 1300 * time.Millisecond, false},
+		{"outages", Probe, usual, 5 * time.Second, false},
+	} {
+		var a Access
+		paths := []*Path{NewPath(&a, 1), NewPath(&a, 2)}
+		now := time.Second
+		round := func(bytes int, delay time.Duration) {
+			for _, p := range paths {
+				p.Send(Key{Kind: c.kind}, bytes, now)
+			}
+			now += delay
+			for _, p := range paths {
+				p.Answer(Key{Kind: c.kind}, now)
+			}
+		}
+		round(0, c.first)
+		for range 4 {
+			round(bulkBytes, c.late)
+		}
+		if a.IsSlow(now) != c.wantSlow {
+			t.Errorf("%s: slow %v", c.name, !c.wantSlow)
+		}
+		if c.kind == Receipt && !a.NeedsProbes(now) {
+			t.Errorf("%s: no probes are asked for", c.name)
+		}
+	}
+}

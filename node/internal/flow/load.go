@@ -66,7 +66,7 @@ func (f *forecast) load(bytes int, now time.Duration) {
 
 // correctForecast takes an answer, after it has been measured. One that shows a higher rate is believed at once.
 func (a *Access) correctForecast(r *Request, x answer) {
-	if a.IsSlow(x.at) && a.knowsRate(x.at) {
+	if a.IsSlow(x.at) && x.isLate() && a.knowsRate(x.at) { // the rate of a link that is not busy says nothing
 		if !a.hasLimit(x.at) {
 			a.limit = a.rate
 		}
@@ -75,7 +75,7 @@ func (a *Access) correctForecast(r *Request, x answer) {
 	if !a.hasLimit(x.at) {
 		return
 	}
-	a.limit = max(a.limit, rateOf(int64(r.ahead), max(x.at-r.aheadSince, time.Microsecond)))
+	a.limit = max(a.limit, r.pathRate(x.at))
 	a.freeAt = min(a.freeAt, x.at+transferTime(a.unanswered(), a.limit))
 }
 

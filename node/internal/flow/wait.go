@@ -33,6 +33,11 @@ func (r *Request) IsCarried() bool { return r.IsOpen() && r.path.passed < r.end 
 // ReachedAt returns the latest time at which the process that got the request is known to have run.
 func (r *Request) ReachedAt() time.Duration { return r.path.reachedAt }
 
+// pathRate returns the least rate at which the path has carried the request and those before it, given that it is answered now.
+func (r *Request) pathRate(now time.Duration) int64 {
+	return rateOf(int64(r.ahead), max(now-r.aheadSince, time.Microsecond))
+}
+
 // IsOverdue reports whether the caller should turn to another peer. On a link that is fast or not measured, that is after base.
 func (r *Request) IsOverdue(base, now time.Duration) bool {
 	if !r.IsOpen() {

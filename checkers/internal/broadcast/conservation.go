@@ -57,12 +57,13 @@ type broadcast struct {
 
 	reached  container.Bitset
 	pushedTo container.Bitset
-	hosts    int    // in reached, including the author
-	sent     int    // payloads sent
-	payloads int    // payloads received
-	others   int    // copies received outside broadcast
-	control  int    // control frames received: announcements, requests, grafts, prunes and tree maintenance
-	hops     uint64 // the most that a first delivery took
+	heldBy   container.Bitset // the hosts that announced it on an eager link
+	hosts    int              // in reached, including the author
+	sent     int              // payloads sent
+	payloads int              // payloads received
+	others   int              // copies received outside broadcast
+	control  int              // control frames received: announcements, requests, grafts, prunes and tree maintenance
+	hops     uint64           // the most that a first delivery took
 
 	blocked   bool // a host that handled it had a link without credit
 	congested bool // or a slow link that had just been saturated
@@ -342,6 +343,15 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 	case graftClass, pruneClass:
 		if g := c.overlayOf(decode.ToKey(space)); g != nil {
 			g.setEager(e, l.Peer, class == graftClass)
+		}
+	case ihaveClass:
+		g := c.overlayOf(decode.ToKey(space))
+		isEager := g != nil && slices.Contains(g.views[e.Host], linkEnd{l.Peer, true})
+		for n := f.Number(0); isEager && n > 0 && len(f.Rest) > 0; n-- {
+			if b := c.readShortID(&f); b != nil {
+				b.heldBy.Add(int(e.Host))
+			}
+			f.Number(0)
 		}
 	case iwantClass:
 		for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {

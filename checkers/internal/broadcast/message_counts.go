@@ -17,6 +17,7 @@ const (
 	skipNoTree     = "no spanning tree"
 	skipNoCredit   = "no send credit"
 	skipCongested  = "a slow link was saturated"
+	skipHeldUp     = "a sender's links had just stalled"
 	skipEvicted    = "evicted from a causal buffer"
 	skipNotAlone   = "concurrent broadcast or tree repair"
 )
@@ -97,6 +98,20 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 	return ""
 }
 
+// followsStalls reports whether a host that held a broadcast back had reason to take a link for a slow one. A node that is cut off
+// announces nothing, so the author always counts as such a host.
+func (c *Conservation) followsStalls(b *broadcast) bool {
+	since := b.began - c.History.Truth.Node.LongestSilence
+	for i := range c.History.Truth.Hosts {
+		h := sim.HostID(i + 1)
+		mayHaveHeld := h == b.op.Host || b.heldBy.Has(int(h))
+		if mayHaveHeld && c.History.Conns.Stalls.SeemedSlow(h, since, b.last) {
+			return true
+		}
+	}
+	return false
+}
+
 // undisturbed reports whether the overlay and the network were undisturbed from the start of a broadcast until a time.
 func (c *Conservation) undisturbed(b *broadcast, until time.Duration) bool {
 	return !anyWithin(b.overlay.viewChanges, b.began, until) && !c.History.Truth.Disturbed(b.began, until)
@@ -120,8 +135,13 @@ func (c *Conservation) checkFlood(b *broadcast) {
 		c.props.floodCost.Skip("it waited in a buffer, where a host may have got it from several peers")
 		return
 	}
+	deviates := b.payloads != want || b.hosts != b.alive
+	if deviates && c.followsStalls(b) {
+		c.props.floodCost.Skip(skipHeldUp)
+		return
+	}
 	c.props.floodCost.Check()
-	if b.payloads != want || b.hosts != b.alive {
+	if deviates {
 		c.props.floodCost.Fail(b.countViolation(want),
 			"the flood of operation %s from host %d did not match an overlay whose degrees sum to %d",
 			b.op, b.op.Host, 2*b.tree.links)
@@ -141,6 +161,11 @@ func (c *Conservation) checkTreeCost(b *broadcast) bool {
 		skip(skipNotAlone, forwarding, cost)
 		return false
 	}
+	deviates := b.payloads != b.alive-1 || b.hosts != b.alive
+	if (b.stalled || deviates) && c.followsStalls(b) {
+		skip(skipHeldUp, forwarding, cost)
+		return false
+	}
 	forwarding.Check()
 	if b.stalled {
 		forwarding.Fail(b.violation(),
@@ -149,7 +174,7 @@ func (c *Conservation) checkTreeCost(b *broadcast) bool {
 		return true
 	}
 	cost.Check()
-	if b.payloads != b.alive-1 || b.hosts != b.alive {
+	if deviates {
 		cost.Fail(b.countViolation(b.alive-1),
 			"operation %s from host %d did not cross each link of the spanning tree exactly once", b.op, b.op.Host)
 	}

@@ -26,6 +26,8 @@ type Overlay struct {
 	hosts []hostState // by host
 	conns *model.Connections
 
+	hasSlowLinks bool
+
 	changes        int           // of active views
 	removals       int           // from active views, since the last sample
 	settledSamples int           // samples at which all hosts had to be connected
@@ -67,6 +69,7 @@ func NewOverlay(t *truth.Truth, conns *model.Connections) *Overlay {
 		connected: sim.Series{Name: "hosts in the largest part of their overlay", Unit: "%"},
 	}
 	o.props = report.Declare(&o.Builder, declareOverlayProperties)
+	o.hasSlowLinks = model.HasSlowLinks(t)
 	return o
 }
 
@@ -76,7 +79,7 @@ func (o *Overlay) Name() string { return o.CheckerName }
 // Wants implements sim.Checker.
 func (o *Overlay) Wants() sim.Kinds {
 	kinds := model.ConnEvents | sim.OnNote
-	if o.truth.Net.Loss > 0 || o.truth.Net.Congestion { // otherwise the bound covers an undisturbed link, and packets are not worth their cost
+	if o.truth.Net.Loss > 0 || o.truth.Net.Congestion || o.hasSlowLinks { // otherwise the bound covers an undisturbed link, and packets are not worth their cost
 		kinds |= model.StallEvents
 	}
 	return kinds

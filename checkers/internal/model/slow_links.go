@@ -15,6 +15,21 @@ type slowLink struct {
 	saturated []truth.Pause
 }
 
+// HasSlowLinks reports whether any host of a run has a slow link.
+func HasSlowLinks(t *truth.Truth) bool {
+	if t.Net.Rates == nil {
+		return false
+	}
+	for i := range t.Hosts {
+		if up, down := t.Net.Rates(sim.HostID(i + 1)); isSlow(up) || isSlow(down) {
+			return true
+		}
+	}
+	return false
+}
+
+func isSlow(rate float64) bool { return rate > 0 && rate <= truth.SlowRate }
+
 // loadLinks queues a message on its sender's uplink and its receiver's downlink.
 func (s *Stalls) loadLinks(h sim.HostID, out *step.Send, now time.Duration) {
 	if s.truth.Net.Rates == nil || int(h) >= len(s.uplinks) {
@@ -31,7 +46,7 @@ func (s *Stalls) loadLinks(h sim.HostID, out *step.Send, now time.Duration) {
 // load queues a message on a link with a rate in bit/s, if that is slow.
 func (s *Stalls) load(l *slowLink, rate float64, bytes int, now time.Duration) {
 	const headers, longQueue = 113, 250 * time.Millisecond
-	if rate == 0 || rate > truth.SlowRate {
+	if !isSlow(rate) {
 		return
 	}
 	l.freeAt = max(l.freeAt, now) + time.Duration(float64(bytes+headers)*8e9/rate)
@@ -54,4 +69,26 @@ func (l *slowLink) wasSaturated(since time.Duration) bool {
 // tell in which direction.
 func (s *Stalls) WasSaturated(h sim.HostID, since time.Duration) bool {
 	return s.uplinks[h].wasSaturated(since) || s.downlinks[h].wasSaturated(since)
+}
+
+// SeemedSlow reports whether a host's links stalled in a period as a slow link does: one of them for long, or several. A node sees
+// only late answers, so it cannot tell retransmissions or a throttled peer from a queue.
+func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
+	const longStall = 500 * time.Millisecond
+	stalledLinks := 0
+	for _, peer := range s.Peers(h) {
+		var longest time.Duration
+		for _, p := range s.Between(h, peer, to) {
+			if p.Begin <= to && p.End >= from {
+				longest = max(longest, p.End-p.Begin)
+			}
+		}
+		if longest > 0 {
+			stalledLinks++
+		}
+		if longest >= longStall || stalledLinks > 1 {
+			return true
+		}
+	}
+	return false
 }

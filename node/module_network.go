@@ -35,7 +35,8 @@ func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel
 		return false
 	}
 	isChunk := topic == content.Topic && len(body) >= minChunkFrame
-	if isChunk && l.Upload().IsBackedUp(n.now.Mono) || !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
+	mustWait := isChunk && !l.Upload().TakeChunk(n.now.Mono)
+	if mustWait || !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
 		return false
 	}
 	f := &wire.Direct{Space: log.ID, Topic: []byte(topic), Body: body}

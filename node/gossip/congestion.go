@@ -12,27 +12,62 @@ import (
 // isCongested reports whether the uplink has no room for further copies.
 func (b *Broadcast) isCongested() bool { return b.overlay.Uplink().IsCongested(b.now) }
 
-// holdsBack reports whether a copy must wait for the uplink. A peer that has requested it may get it elsewhere meanwhile.
+// holdsBack reports whether a peer's next copy must wait, for the uplink or for the peer. It may get it elsewhere meanwhile.
 func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
-	return priority != priorityRights && p.Link.Upload().IsBackedUp(b.now)
+	if priority == priorityRights {
+		return false
+	}
+	if priority == priorityLarge && len(p.queues[prioritySmall]) > 0 {
+		return true
+	}
+	path := p.Link.Upload()
+	if p.queues[priority][0].isRequested && path.PushRoom(b.now) <= 0 {
+		b.overlay.Probe(p.Link, b.out) // the requests under way may never be answered
+		return true
+	}
+	return path.IsBackedUp(b.now)
 }
 
-// withdrawCopies removes the queued copies that no peer has requested, and announces them if asked to. A node that is cut off does
-// not: its neighbours would all request its backlog when it returns, whereas their pulls can be turned away.
-func (b *Broadcast) withdrawCopies(announces bool) {
+// copies selects queued copies.
+type copies uint8
+
+const (
+	unrequestedCopies copies = iota
+	allCopies
+)
+
+// withdrawCopies keeps unrequested copies from a congested uplink. A peer that lags gets none, since it will have asked others or
+// pulled them by the time they arrive.
+func (b *Broadcast) withdrawCopies() {
+	if len(b.busy) == 0 {
+		return
+	}
+	isCutOff, isCongested := b.overlay.IsCutOff(), b.isCongested()
 	for _, p := range b.busy {
-		for k := prioritySmall; k < numPriorities; k++ {
-			p.queues[k] = slices.DeleteFunc(p.queues[k], func(x queuedOp) bool {
-				if x.isRequested {
-					return false
-				}
-				p.bytes -= len(x.op.Bytes)
-				if announces {
-					p.topic.Announce(p, wire.Mention{ID: shortID(x.op.ID), Hops: x.hops})
-				}
-				return true
-			})
+		switch {
+		case p.bytes == 0:
+		case p.Link.IsLagging(b.now):
+			p.withdraw(allCopies, !isCutOff)
+		case isCutOff || isCongested:
+			p.withdraw(unrequestedCopies, !isCutOff)
 		}
+	}
+}
+
+// withdraw removes queued copies, and announces the unrequested ones if asked to. A node that is cut off does not:
+// its neighbours would all request its backlog when it returns, whereas their pulls can be turned away.
+func (p *Peer) withdraw(which copies, announces bool) {
+	for k := prioritySmall; k < numPriorities; k++ {
+		p.queues[k] = slices.DeleteFunc(p.queues[k], func(x queuedOp) bool {
+			if x.isRequested && which == unrequestedCopies {
+				return false
+			}
+			p.bytes -= len(x.op.Bytes)
+			if announces && !x.isRequested {
+				p.topic.Announce(p, wire.Mention{ID: shortID(x.op.ID), Hops: x.hops})
+			}
+			return true
+		})
 	}
 }
 

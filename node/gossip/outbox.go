@@ -103,10 +103,7 @@ func (b *Broadcast) markBusy(p *Peer) {
 // and links share the uplink. A link without credit carries no announcements, so an overloaded node attracts no further
 // requests.
 func (b *Broadcast) send() {
-	isCutOff := len(b.busy) > 0 && b.overlay.IsCutOff()
-	if isCutOff || len(b.busy) > 0 && b.isCongested() {
-		b.withdrawCopies(!isCutOff)
-	}
+	b.withdrawCopies()
 	for k := range numPriorities {
 		for _, p := range b.busy {
 			for len(p.queues[k]) > 0 && p.Link.Roomy() && !b.holdsBack(p, k) {
@@ -124,7 +121,7 @@ func (b *Broadcast) send() {
 		for len(p.wants) > 0 {
 			p.wants = b.sendMentions(p, (*wire.IWant)(&b.ihave), p.wants)
 		}
-		for len(p.haves) > 0 && b.announceAt == 0 && p.Link.Roomy() {
+		for len(p.haves) > 0 && b.announceAt == 0 && p.Link.Roomy() && !p.Link.IsLagging(b.now) {
 			p.haves = b.sendMentions(p, &b.ihave, p.haves)
 		}
 		p.listed = p.bytes > 0 || len(p.haves) > 0
@@ -136,8 +133,12 @@ func (b *Broadcast) send() {
 func (b *Broadcast) push(p *Peer, k int) {
 	f, size := &b.gossip, 0
 	f.Space, f.Ops = p.topic.Space, f.Ops[:0]
+	most := pushBytes
+	if p.queues[k][0].isRequested {
+		most = min(most, p.Link.Upload().PushRoom(b.now))
+	}
 	for _, x := range p.queues[k] {
-		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > pushBytes {
+		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > most {
 			break
 		}
 		f.Ops = append(f.Ops, wire.Payload{Hops: x.hops, Op: x.op.Bytes})

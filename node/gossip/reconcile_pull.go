@@ -22,6 +22,7 @@ type pull struct {
 	since time.Duration
 	wait  flow.Stream
 
+	isAnswered bool
 	isOverflow bool // the claim named an operation that the causal buffer had no room for
 
 	cells  int   // number sent
@@ -64,7 +65,8 @@ func (s *spaceSync) startPull(p *partner) {
 	x.isOverflow = s.namesForgotten(&x.claim)
 	p.pull, p.claim, s.turnHolder = x, nil, p
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
-	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt, Gently: s.now < s.slowStartUntil}
+	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt}
+	f.Gently = s.now < s.slowStartUntil || s.g.overlay.Uplink().IsDelayed(s.now)
 	if s.now < s.urgentUntil || x.isOverflow || x.claim.Count >= x.count+pushOps {
 		ahead := max(int64(x.claim.Count)-int64(x.count), pushOps)
 		f.Upto = uint32(min(int64(x.claim.Count)+ahead, uncounted))
@@ -87,6 +89,10 @@ func (s *spaceSync) releaseTurn() {
 // onProgress serves the supplier's request if an honest supplier could have made it: at least a quarter more cells each
 // time, and no more cells than there are operations.
 func (s *spaceSync) onProgress(p *partner, f *wire.Progress) {
+	if x := p.pull; x != nil && x.Session == f.Session && !x.isAnswered {
+		x.isAnswered = true
+		s.g.overlay.Uplink().ObserveRoundTrip(p.link.Peer, x.since, s.now)
+	}
 	switch x := p.pull; {
 	case x == nil || x.Session != f.Session:
 	case f.State == wire.NeedCells && f.Cells <= min(wire.MaxCells, x.count) && int(f.Cells) > x.cells*5/4 && s.stillNeeded(p):
@@ -141,6 +147,7 @@ func (r *Reconciler) Supplied(l *overlay.Link, space op.SpaceID, fresh []*journa
 	}
 	x.received += len(fresh)
 	x.wait.Advance(size, now)
+	r.g.overlay.Uplink().Reserve(now) // the next pack comes only after a Resume has passed it
 	if s.turnHolder != nil && s.turnHolder != p {
 		s.turnHolder.pull.wait.Extend(size, now)
 	}

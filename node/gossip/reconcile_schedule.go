@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -125,10 +126,14 @@ func (s *spaceSync) startNextPull() (pending bool) {
 		}
 		return p.claim == nil
 	})
+	if len(s.claimants) == 0 || s.awaitsQueuedPulls() {
+		return len(s.claimants) > 0
+	}
 	var next *partner
 	for _, p := range s.claimants {
 		free := !s.busy() || s.turnHolder.suspect && !p.suspect
-		if free && s.mayPullFrom(p) && (next == nil || s.rank(p) < s.rank(next)) && s.isDue(p.claim) {
+		ranksFirst := next == nil || s.rank(p) < s.rank(next)
+		if free && ranksFirst && s.mayPullFrom(p) && s.isDue(p.claim) {
 			next = p
 		}
 	}
@@ -136,6 +141,21 @@ func (s *spaceSync) startNextPull() (pending bool) {
 		s.startPull(next)
 	}
 	return len(s.claimants) > 0
+}
+
+// awaitsQueuedPulls reports whether the responses to several pulls are probably in the queue before this node. Another pull would
+// only add the same operations to it.
+func (s *spaceSync) awaitsQueuedPulls() bool {
+	if !s.g.overlay.Uplink().IsDelayed(s.now) {
+		return false
+	}
+	pulls := 0
+	for _, p := range s.partners {
+		if p.pull != nil && !s.gone(p) && s.now < p.pull.since+timing.LongestWait {
+			pulls++
+		}
+	}
+	return pulls >= 2
 }
 
 // mayPullFrom reports whether a pull may start on a partner's link. While the peer owes a pull on another link, this one must have

@@ -6,10 +6,16 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-const maxPullsPerWindow = limits.PullsServed // pulls served to one neighbour per syncTimeout
+const (
+	maxPullsPerWindow = limits.PullsServed // pulls served to one neighbour per syncTimeout
+
+	// The requester gives up sooner, but its last frame may be long in a queue.
+	maxIdleSession = 2*maxSyncDuration + 2*timing.LongestWait
+)
 
 // pullServer serves the pulls on one link, one at a time.
 type pullServer struct {
@@ -32,6 +38,7 @@ type pullSession struct {
 	packLimit int      // bytes of operations in the next pack
 
 	isTurnedAway bool // before the difference was known
+	isOnTrial    bool // the requester may be getting the same packs elsewhere, so the first goes alone
 	isSending    bool // the requester waits for the remaining entries
 	unanswered   int  // packs that no Resume has answered
 }
@@ -47,11 +54,12 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 	if f.Gently || s.now < s.slowStartUntil {
 		x.packLimit = slowStartBytes
 	}
+	x.isOnTrial = f.Gently
 	if p.pullsServed++; p.pullsServed > maxPullsPerWindow {
 		s.finish(p, wire.Refused)
 		return
 	}
-	if s.wasJustTurnedAway(p) { // finding the difference would take the link's time too
+	if s.wasJustTurnedAway(p) || s.servesAnother(p) { // finding the difference would take the link's time too
 		x.isTurnedAway = true
 		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 		return
@@ -90,6 +98,9 @@ func (s *spaceSync) askCells(p *partner) {
 }
 
 func (s *spaceSync) onCells(p *partner, f *wire.Cells) {
+	if x := p.server; x != nil && x.pullSession != nil && x.Session == f.Session {
+		s.g.overlay.Uplink().ObserveRoundTrip(p.link.Peer, x.active, s.now)
+	}
 	x := s.serving(p, f.Session)
 	if x == nil {
 		return

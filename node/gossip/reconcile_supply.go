@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -44,7 +45,7 @@ func (s *spaceSync) onResume(p *partner, f *wire.Resume) {
 		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 	case len(x.remaining) > 0:
 		x.unanswered = max(x.unanswered-1, 0)
-		x.isSending = true
+		x.isSending, x.isOnTrial = true, false
 		s.sendPacks(p)
 	}
 }
@@ -74,7 +75,8 @@ func (s *spaceSync) sendPacks(p *partner) {
 	p.renewWindow(s.now)
 	isTurnedAway := len(x.remaining) > 0 && s.turnsAway(p)
 	mayHaveMore := func() bool { return !isTurnedAway && p.opsServed < s.log.Count() }
-	for len(x.remaining) > 0 && mayHaveMore() && p.link.Roomy() && (x.unanswered == 0 || p.link.Upload().HasRoom(s.now)) {
+	hasRoom := func() bool { return x.unanswered == 0 || !x.isOnTrial && p.link.Upload().HasRoom(s.now) }
+	for len(x.remaining) > 0 && mayHaveMore() && p.link.Roomy() && hasRoom() {
 		s.sendPack(p)
 	}
 	switch {
@@ -111,18 +113,46 @@ func (s *spaceSync) sendPack(p *partner) {
 	}
 	s.send(p, pack)
 	x.unanswered++
+	s.g.overlay.Uplink().Reserve(s.now)
 	path.Send(packKey(x.Session), len(b), s.now)
 	s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 }
 
 // wasJustTurnedAway reports whether a requester would be turned away again, whatever it lacks.
 func (s *spaceSync) wasJustTurnedAway(p *partner) bool {
-	return p.turnedAwayAt != 0 && s.now < p.turnedAwayAt+turnAwayPeriod && p.link.Upload().IsCrowded(s.now)
+	return p.turnedAwayAt != 0 && s.now < p.turnedAwayAt+turnAwayPeriod && s.hasOtherSource(p)
+}
+
+// hasOtherSource reports whether the uplink is busy with operations that a requester can soon get from their receivers.
+func (s *spaceSync) hasOtherSource(p *partner) bool {
+	isSupplied := func(q *partner) bool { return q != p && s.isServing(q) && q.server.isSending }
+	return p.link.Upload().IsCrowded(s.now) && (s.g.overlay.Uplink().IsSpreading(s.now) || slices.ContainsFunc(s.partners, isSupplied))
+}
+
+// isServing reports whether a partner has a session that makes progress.
+func (s *spaceSync) isServing(p *partner) bool {
+	x := p.server
+	return x != nil && x.pullSession != nil && !x.isTurnedAway && s.now < x.active+timing.LongestSilence
+}
+
+// servesAnother reports whether a requester must wait for the session of another. Behind a standing queue, the sketches of all
+// neighbours would take much of the link. No requester waits for longer than timing.LongestWait.
+func (s *spaceSync) servesAnother(p *partner) bool {
+	isServed := func(q *partner) bool { return q != p && s.isServing(q) }
+	if p.waitsSince == 0 {
+		p.waitsSince = s.now
+	}
+	mayWait := s.now < p.waitsSince+timing.LongestWait
+	if mayWait && s.g.overlay.Uplink().IsDelayed(s.now) && slices.ContainsFunc(s.partners, isServed) {
+		return true
+	}
+	p.waitsSince = 0
+	return false
 }
 
 // turnsAway reports whether a requester must get its operations from those that this node's uplink is busy with.
 func (s *spaceSync) turnsAway(p *partner) bool {
-	if !p.link.Upload().IsCrowded(s.now) {
+	if !s.hasOtherSource(p) {
 		return false
 	}
 	first := p.server.remaining[0]
@@ -135,5 +165,6 @@ func (s *spaceSync) turnsAway(p *partner) bool {
 		p.turnedAwayAt, p.servedUntil = 0, s.now+servicePeriod
 		return false
 	}
+	s.g.overlay.Uplink().Reserve(s.now)
 	return true
 }

@@ -194,7 +194,7 @@ func (r *Reconciler) sweep() {
 			if p.pull != nil && r.now >= p.pull.deadline()+maxSyncDuration {
 				s.endPull(p)
 			}
-			if x := p.server; x != nil && x.pullSession != nil && r.now >= x.active+2*maxSyncDuration {
+			if x := p.server; x != nil && x.pullSession != nil && r.now >= x.active+maxIdleSession {
 				x.pullSession = nil
 			}
 		}

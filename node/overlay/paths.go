@@ -45,6 +45,11 @@ func (l *Link) Download() *flow.Path {
 	return l.paths.down
 }
 
+// IsLagging reports whether the peer is far behind with what has been pushed to it.
+func (l *Link) IsLagging(now time.Duration) bool {
+	return l.paths.up != nil && l.paths.up.IsLagging(now)
+}
+
 // HeardAt returns when the last packet arrived on the link.
 func (l *Link) HeardAt() time.Duration { return l.lastHeard }
 

@@ -204,10 +204,23 @@ func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
 	}
 	links := s.overlay.Links()
 	i := slices.IndexFunc(links, func(l *Link) bool { return l.Peer == f.Peer && canRelay(l) })
-	if i >= 0 && links[i].signals.take(s.overlay.now, relayInterval, maxAnsweredPeers) {
-		f.Carried, f.Peer = true, from.Peer
-		s.overlay.Send(links[i], step.Reliable, f, out)
+	if i < 0 || links[i].Upload().IsLate(s.overlay.now) { // the copies of all its neighbours would keep a slow link full
+		return
 	}
+	if f.Type == step.Offer && s.hasSlowLink() { // the caller's other neighbours relay it too
+		return
+	}
+	if links[i].signals.take(s.overlay.now, relayInterval, maxAnsweredPeers) {
+		f.Carried, f.Peer = true, from.Peer
+		s.overlay.SendData(links[i], f, len(f.SDP), out)
+		s.overlay.Probe(links[i], out)
+	}
+}
+
+// hasSlowLink reports whether a queue stands on this node's own link.
+func (s *Signaler) hasSlowLink() bool {
+	uplink := s.overlay.Uplink()
+	return uplink.IsDelayed(s.now) || uplink.IsSlow(s.now)
 }
 
 // relayViaNeighbours sends overdue offers to the neighbours and sets the timer for the next.
@@ -218,6 +231,9 @@ func (s *Signaler) relayViaNeighbours(out *step.Effects) {
 		if o.fallbackAt <= s.now {
 			o.fallbackAt = never
 			relays := s.relaysTo(o.Peer)
+			if len(relays) > 1 && s.hasSlowLink() {
+				relays = relays[s.random.IntN(len(relays)):][:1] // the answer is probably just queued
+			}
 			s.overlay.Broadcast(relays[:min(len(relays), maxRelays)], step.Reliable, o.Signal, out)
 		}
 		next = min(next, o.fallbackAt)

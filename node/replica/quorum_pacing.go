@@ -37,16 +37,21 @@ func (s *space) stateOf(beacon step.Addr) *beaconState {
 // markStale disregards the answers of a write round that are too far apart. A beacon that has lost its disk waits for roundTimeout
 // before it recovers from the others, so it must have been running within that time before the last of them answered.
 func (r *round) markStale() {
-	var last time.Duration
+	last := r.lastAnswerAt()
+	for i := range r.votes {
+		v := &r.votes[i]
+		v.isStale = len(v.named) > 0 && v.request.ReachedAt()+roundTimeout <= last
+	}
+}
+
+// lastAnswerAt returns when a beacon last named any of a write round's operations.
+func (r *round) lastAnswerAt() (last time.Duration) {
 	for i := range r.votes {
 		if v := &r.votes[i]; len(v.named) > 0 {
 			last = max(last, v.answeredAt)
 		}
 	}
-	for i := range r.votes {
-		v := &r.votes[i]
-		v.isStale = len(v.named) > 0 && v.request.ReachedAt()+roundTimeout <= last
-	}
+	return last
 }
 
 // isUnderWay reports whether a write round may still end without repeating anything.
@@ -66,10 +71,23 @@ func (r *round) hasSetback(now time.Duration) bool {
 	})
 }
 
+func (q *Quorums) isShortOfBandwidth(now time.Duration) bool {
+	return q.host.Uplink.IsCongested(now) || q.host.Uplink.IsReserved(now)
+}
+
+// followsAnother reports whether a write round has later operations than another of its space. A beacon cannot agree to it before
+// it has those.
+func (q *Quorums) followsAnother(r *round) bool {
+	return slices.ContainsFunc(q.rounds, func(other *round) bool {
+		isWrite := other.space == r.space && other.topic == wire.TopicOps && len(other.set) > 0
+		return isWrite && len(r.set) > 0 && byIndex(other.set[0], r.set[0]) < 0
+	})
+}
+
 // chooseBeacons returns the beacons to which a space's writes go while all is well. On a congested uplink they are just a quorum,
 // and the others fetch the operations from those.
 func (q *Quorums) chooseBeacons(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
-	if !q.host.Uplink.IsCongested(now) {
+	if !q.isShortOfBandwidth(now) {
 		return s.beacons
 	}
 	for _, p := range s.active {
@@ -92,7 +110,8 @@ func (q *Quorums) chooseBeacons(s *space, now time.Duration, out *step.Effects) 
 // askToWrite sends the requests of a write round that are due.
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseBeacons(r.space, now, out)
-	asksAll := r.hasSetback(now)
+	isBehind := q.host.Uplink.HasBeenSlow(now) && q.followsAnother(r)
+	asksAll := r.hasSetback(now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {
 		if b == q.host.Self {
@@ -111,6 +130,8 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(timing.Retry, now):
 			q.probe(r.space, l, now, out)
 		case !isDue:
+		case v.answered && v.conn == l.Conn && isBehind: // a repeat is in vain until it has the earlier operations
+			r.isHeld = true
 		case l.Upload().HasRoom(now):
 			q.sendWrite(r, v, l, now, out)
 		default:
@@ -152,6 +173,9 @@ func (q *Quorums) sendWrite(r *round, v *vote, l *overlay.Link, now time.Duratio
 		size += len(raw)
 	}
 	v.request = l.Upload().Send(writeKey(v.number), size, now)
+	if v.repeats == 0 && (s.writes > 2 || len(s.unsent) > 0) {
+		q.host.Uplink.Reserve(now)
+	}
 	q.host.Carried.report(l, s.log.ID, ops...)
 	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: wire.TopicOps, Ops: ops}, out)
 }

@@ -49,6 +49,7 @@ func (q *Quorums) writeRound(s *space, batch []*pendingWrite) *round {
 	}
 	r.done = func(by []step.Addr, out *step.Effects) {
 		s.writes--
+		q.host.Uplink.NoteStored(r.lastAnswerAt())
 		for _, p := range r.batch {
 			q.reportDurable(p, by, out)
 		}

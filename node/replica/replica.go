@@ -34,6 +34,9 @@ const maxRecovered = 64
 // a node that is offline for hours would wake once a period for each write.
 const stalledAttempts = 60
 
+// minBacklog is the number of waiting writes from which a slow uplink retries them in order.
+const minBacklog = 8
+
 // pendingWrite is an own operation that is waiting for receipts.
 type pendingWrite struct {
 	entry      *journal.Entry
@@ -72,7 +75,7 @@ type Replica struct {
 
 	awaited  int               // the values of own that are from this boot
 	held     []*pendingWrite   // writes that wait for a window, oldest first
-	receipts map[step.Conn]int // how many have counted, by connection
+	receipts map[step.Conn]int // ranks the connections: each receipt that counts adds one
 	searches map[op.SpaceID]*search
 }
 
@@ -307,6 +310,10 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		}
 		p.from = slices.Insert(p.from, i, l.Peer)
 		r.receipts[l.Conn]++
+		r.overlay.Uplink().NoteStored(r.overlay.Now())
+		if len(r.own) >= minBacklog {
+			r.overlay.Uplink().Reserve(r.overlay.Now())
+		}
 		r.extendTurn(p.space, l.Peer, p.askedAt)
 		if len(p.from) < r.cfg.Receipts {
 			continue
@@ -329,6 +336,11 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duration) {
 	r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p })
 	r.fill()
+	if r.hasSlowBacklog(now) {
+		r.retryInOrder(now, out)
+		r.probeSilent(r.overlay.Links(), now, out)
+		return r.cfg.Retry / 2
+	}
 	for _, p := range r.waiting {
 		if now >= p.askedAt+r.cfg.Retry && r.mayWait(p, now) {
 			p.askedAt = now

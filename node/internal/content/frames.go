@@ -214,7 +214,7 @@ func (s *Store) flushOutbox() {
 	}
 	blocked := map[destination]bool{}
 	var patience time.Duration
-	if s.Host.Uplink().IsCongested(s.Host.Now()) { // its receivers wait longer too
+	if uplink := s.Host.Uplink(); uplink.IsCongested(s.Host.Now()) || uplink.IsReserved(s.Host.Now()) { // its receivers wait longer too
 		patience = timing.LongestWait
 	}
 	s.outbox = slices.DeleteFunc(s.outbox, func(x outgoing) bool {

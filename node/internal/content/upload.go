@@ -41,7 +41,9 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 		return peers
 	}
 	u, now := &it.upload, s.Host.Now()
-	if u.peer != 0 {
+	if u.peer != 0 && s.Host.Uplink().IsReserved(now) { // it is this node that keeps the host waiting
+		u.wait.Pace(ChunkSize, now)
+	} else if u.peer != 0 {
 		s.watchUplink(it)
 	}
 	if u.peer != 0 && now < u.wait.Deadline() && !u.isOver {

@@ -120,10 +120,14 @@ func (p *proof) take(r *Request, x answer) {
 	if r.key.Kind == Receipt || x.excess > promptDelay+transferTime(r.sharedAhead, MinRate) {
 		return
 	}
+	p.count(r.path.peer, r.sentAt)
+}
+
+func (p *proof) count(peer step.Addr, sentAt time.Duration) {
 	p.answers++
-	p.firstPeer = cmp.Or(p.firstPeer, r.path.peer)
-	p.isShared = p.isShared || r.path.peer != p.firstPeer
-	p.persists = p.persists || r.sentAt >= p.firstAt
+	p.firstPeer = cmp.Or(p.firstPeer, peer)
+	p.isShared = p.isShared || peer != p.firstPeer
+	p.persists = p.persists || sentAt >= p.firstAt
 }
 
 // isComplete reports whether the answers show a queue on the node's own link. A lossy link often retransmits two in a row.

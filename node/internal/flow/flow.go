@@ -64,8 +64,12 @@ type Access struct {
 	largest   int // bytes of the largest recent frame of a Stream; the next may be as large
 	largestAt time.Duration
 
+	storedUntil time.Duration // see IsSpreading
+
 	congestion
 	forecast
+	standing standingQueue
+	files    fileShare
 	pushed   pushed
 	opposite *Access // the other direction, which the requests or their answers must pass too; may be nil
 }
@@ -117,9 +121,14 @@ func (a *Access) timeout(base time.Duration, bytes int, now time.Duration) time.
 	if a.knowsRate(now) {
 		expected += transferTime(bytes, a.rate)
 	}
-	if a.opposite != nil && a.opposite.IsSlow(now) {
-		expected += a.opposite.slowDelay
+	queued := a.queueDelay(now)
+	if a.opposite != nil {
+		queued = max(queued, a.opposite.queueDelay(now))
 	}
+	if a.opposite != nil && a.opposite.IsSlow(now) {
+		queued = max(queued, a.opposite.slowDelay)
+	}
+	expected += queued
 	return max(base, min(2*expected, timing.LongestSilence))
 }
 
@@ -150,6 +159,9 @@ func (a *Access) measure(r *Request, delay, now time.Duration) {
 func (a *Access) onAnswer(r *Request, x answer) {
 	a.measure(r, x.delay, x.at)
 	a.observeQueue(r, x)
+	if r.key.Kind == Probe || x.delay < shortDelay {
+		a.ObserveRoundTrip(r.path.peer, r.sentAt, x.at)
+	}
 	if r.sharedEnd > a.passed {
 		a.passed, a.passedAt = r.sharedEnd, x.at
 	}

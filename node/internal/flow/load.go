@@ -38,10 +38,12 @@ func (p *Path) Push(bytes int, now time.Duration) (needsProbe bool) {
 	a := p.access
 	p.pushed.add(bytes, now)
 	a.pushed.add(bytes, now)
+	isSteady := p.addPushed(bytes, now)
 	if a.hasLimit(now) {
 		return p.pushed.bytes >= max(smallBytes, int(a.limit/16))
 	}
-	return p.pushed.bytes >= bulkBytes && a.pushed.bytes >= 2*bulkBytes && now >= p.lastSentAt+pushMemory
+	isBurst := p.pushed.bytes >= bulkBytes && a.pushed.bytes >= 2*bulkBytes
+	return (isBurst || isSteady) && now >= p.lastSentAt+pushMemory
 }
 
 // forecast predicts the queue of a link that has been slow.
@@ -55,6 +57,15 @@ func (f *forecast) hasLimit(now time.Duration) bool {
 	return f.limit > 0 && now < f.limitAt+limitMemory
 }
 
+// HasBeenSlow reports whether the link has been found slow in the last minutes, even if it is idle now.
+func (a *Access) HasBeenSlow(now time.Duration) bool { return a.hasLimit(now) }
+
+// NoteStored records that a peer has stored an operation of this node, with its ancestors.
+func (a *Access) NoteStored(now time.Duration) { a.storedUntil = now + slowMemory }
+
+// IsSpreading reports whether peers keep storing this node's operations, so that others can get them there.
+func (a *Access) IsSpreading(now time.Duration) bool { return now < a.storedUntil }
+
 // backlog returns for how long the link is expected to be busy.
 func (f *forecast) backlog(now time.Duration) time.Duration { return max(f.freeAt-now, 0) }
 
@@ -66,14 +77,18 @@ func (f *forecast) load(bytes int, now time.Duration) {
 
 // correctForecast takes an answer, after it has been measured. One that shows a higher rate is believed at once.
 func (a *Access) correctForecast(r *Request, x answer) {
-	if a.IsSlow(x.at) && x.isLate() && a.knowsRate(x.at) { // the rate of a link that is not busy says nothing
+	if a.IsSlow(x.at) && x.isLate() && a.knowsRate(x.at) { // a low rate says nothing about a link that is not busy
 		if !a.hasLimit(x.at) {
 			a.limit = a.rate
 		}
-		a.limit, a.limitAt = min(a.limit, a.rate), x.at
+		a.limit -= max(a.limit-a.rate, 0) / 8
+		a.limitAt = x.at
 	}
 	if !a.hasLimit(x.at) {
 		return
+	}
+	if a.rateAt == x.at {
+		a.limit += max(a.rate-a.limit, 0) / 4
 	}
 	a.limit = max(a.limit, r.pathRate(x.at))
 	a.freeAt = min(a.freeAt, x.at+transferTime(a.unanswered(), a.limit))

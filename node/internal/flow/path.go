@@ -38,6 +38,7 @@ type Key struct {
 // Path is one direction of the data on one connection.
 type Path struct {
 	queue
+	lag
 	access  *Access
 	peer    step.Addr
 	pending []Request // those beyond passed, oldest first
@@ -78,6 +79,7 @@ func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 	p.access.markBusy(p)
 	r := Request{path: p, key: key, sentAt: now, bytes: bytes, firstSentAt: firstSentAt, delivered: p.access.delivered}
 	r.end, r.sharedEnd = p.add(bytes, now), p.access.add(bytes, now)
+	r.pushedEnd = p.cover(now)
 	r.ahead, r.sharedAhead = p.inFlight(), p.access.inFlight()
 	if len(p.pending) == maxPending {
 		p.pending = p.pending[1:]
@@ -111,6 +113,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	if isFirst || delay < p.leastDelay {
 		p.leastDelay = delay
 	}
+	p.confirm(&r, delay-p.leastDelay, now)
 	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
 	least := p.leastDelay
 	if p.access.IsSlow(now) || !p.knowsLeast { // a new path has never seen the link without its queue

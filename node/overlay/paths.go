@@ -82,7 +82,9 @@ func (o *Overlay) Probe(l *Link, out *step.Effects) {
 // SendData sends a reliable frame with data that the peer does not answer, and measures the uplink with it if there is much.
 func (o *Overlay) SendData(l *Link, f wire.Frame, bytes int, out *step.Effects) {
 	o.Send(l, step.Reliable, f, out)
-	if l.Upload().Push(bytes, o.now) && len(l.active) > 0 {
+	if len(l.active) == 0 {
+		o.access.up.PushBlind(bytes, o.now)
+	} else if l.Upload().Push(bytes, o.now) {
 		o.sendProbe(l, out)
 	}
 }

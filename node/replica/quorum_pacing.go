@@ -110,7 +110,8 @@ func (q *Quorums) chooseBeacons(s *space, now time.Duration, out *step.Effects) 
 // askToWrite sends the requests of a write round that are due.
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseBeacons(r.space, now, out)
-	isBehind := q.host.Uplink.HasBeenSlow(now) && q.followsAnother(r)
+	isSlow := q.host.Uplink.HasBeenSlow(now) || q.host.Uplink.IsDelayed(now)
+	isBehind := isSlow && q.followsAnother(r)
 	asksAll := r.hasSetback(now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {

@@ -135,7 +135,8 @@ func (r *Replica) sendHeld(now time.Duration, out *step.Effects) {
 		return
 	}
 	links := r.preferredLinks(now)
-	for len(r.held) > 0 {
+	hasRoom := !r.hasSlowBacklog(now) || r.sendFirstCopies(links, now, out)
+	for hasRoom && len(r.held) > 0 {
 		p := r.held[0]
 		if !r.isDurable(p) && !r.askPreferred(p, links, now, out) {
 			break
@@ -199,49 +200,6 @@ func (r *Replica) countMissing(p *pendingWrite, now time.Duration) int {
 // mayWait reports whether a write's retry can be put off, because the uplink is congested and no neighbour has failed it.
 func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
 	return r.isCongested(now) && (p.isHeld || r.countMissing(p, now) <= 0)
-}
-
-// hasSlowBacklog reports whether many writes wait for a slow link that is in use. An idle one can afford to ask all neighbours.
-func (r *Replica) hasSlowBacklog(now time.Duration) bool {
-	uplink := r.overlay.Uplink()
-	isInUse := uplink.IsCongested(now) || uplink.IsReserved(now)
-	return len(r.waiting) >= minBacklog && uplink.HasBeenSlow(now) && isInUse
-}
-
-// retryInOrder retries a backlog on a slow uplink. A neighbour can give no receipt while it lacks an earlier write, so nothing is
-// repeated until a space's oldest write is overdue. Then all that are overdue queue up again, for the next best neighbours.
-func (r *Replica) retryInOrder(now time.Duration, out *step.Effects) {
-	isStuck := map[op.SpaceID]bool{}
-	for _, p := range r.waiting {
-		isOverdue := now >= p.askedAt+r.cfg.Retry && r.countMissing(p, now) > 0
-		if _, hasOlder := isStuck[p.space]; !hasOlder {
-			if isStuck[p.space] = isOverdue && len(p.sent) > 0; isStuck[p.space] {
-				r.demoteOverdue(p, now)
-				p.askedAt, p.askedPeers = now, p.askedPeers[:0]
-				p.attempts++
-				r.askPassivePeers(p, now, out)
-			}
-		}
-		if isOverdue && !p.isHeld && (isStuck[p.space] || len(p.sent) == 0) {
-			p.askedPeers = p.askedPeers[:0]
-			r.hold(p)
-		}
-	}
-	r.sendHeld(now, out)
-}
-
-// demoteOverdue ranks the neighbours that owe a write's receipt behind all others.
-func (r *Replica) demoteOverdue(p *pendingWrite, now time.Duration) {
-	lowest := 0
-	for _, l := range r.overlay.Links() {
-		lowest = min(lowest, r.receipts[l.Conn])
-	}
-	for i := range p.sent {
-		s := &p.sent[i]
-		if s.IsOpen() && s.IsOverdue(r.cfg.Retry, now) && !slices.Contains(p.from, r.overlay.Link(s.conn).Peer) {
-			r.receipts[s.conn] = lowest - 1
-		}
-	}
 }
 
 // probeUplink follows the requests that were just sent with probes, if late receipts suggest that the uplink is slow.

@@ -34,9 +34,6 @@ const maxRecovered = 64
 // a node that is offline for hours would wake once a period for each write.
 const stalledAttempts = 60
 
-// minBacklog is the number of waiting writes from which a slow uplink retries them in order.
-const minBacklog = 8
-
 // pendingWrite is an own operation that is waiting for receipts.
 type pendingWrite struct {
 	entry      *journal.Entry

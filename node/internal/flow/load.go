@@ -51,6 +51,8 @@ type forecast struct {
 	limit   int64 // bytes per second; 0 if the link has not been slow
 	limitAt time.Duration
 	freeAt  time.Duration // when the requests under way will have passed at that rate
+
+	blindUntil time.Duration // when the bytes that no answer will follow will have
 }
 
 func (f *forecast) hasLimit(now time.Duration) bool {
@@ -67,7 +69,16 @@ func (a *Access) NoteStored(now time.Duration) { a.storedUntil = now + slowMemor
 func (a *Access) IsSpreading(now time.Duration) bool { return now < a.storedUntil }
 
 // backlog returns for how long the link is expected to be busy.
-func (f *forecast) backlog(now time.Duration) time.Duration { return max(f.freeAt-now, 0) }
+func (f *forecast) backlog(now time.Duration) time.Duration {
+	return max(f.freeAt-now, 0) + max(f.blindUntil-now, 0)
+}
+
+// PushBlind registers bytes for a peer that answers no probes.
+func (a *Access) PushBlind(bytes int, now time.Duration) {
+	if a.hasLimit(now) {
+		a.blindUntil = max(a.blindUntil, now) + transferTime(bytes, a.limit)
+	}
+}
 
 func (f *forecast) load(bytes int, now time.Duration) {
 	if f.hasLimit(now) {

@@ -1,0 +1,94 @@
+package replica
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// A backlog crosses a slow uplink in order, and first to a single neighbour. The others fetch it from there, so they have every
+// write's ancestors when their turn comes.
+
+// minBacklog is the number of waiting writes from which that applies.
+const minBacklog = 8
+
+// hasSlowBacklog reports whether many writes wait for a slow link that is in use. An idle one can afford to ask all neighbours.
+func (r *Replica) hasSlowBacklog(now time.Duration) bool {
+	uplink := r.overlay.Uplink()
+	isInUse := uplink.IsCongested(now) || uplink.IsReserved(now)
+	return len(r.own) >= minBacklog && uplink.HasBeenSlow(now) && isInUse
+}
+
+// sendFirstCopies sends the held writes that no neighbour has or expects. It reports false if some must wait for a window.
+func (r *Replica) sendFirstCopies(links []*overlay.Link, now time.Duration, out *step.Effects) (done bool) {
+	for _, p := range r.held {
+		if r.isDurable(p) || !p.entry.Strict() || r.countMissing(p, now) < r.cfg.Receipts {
+			continue
+		}
+		i := slices.IndexFunc(links, func(l *overlay.Link) bool { return l.Serves(p.space) && !r.isUnderWay(p, l, now) })
+		if i < 0 {
+			continue
+		}
+		if !links[i].Roomy() || !r.hasRoom(p, links[i], now) {
+			return false
+		}
+		r.targets = append(r.targets[:0], links[i])
+		if !slices.Contains(p.askedPeers, links[i].Peer) {
+			p.askedPeers = append(p.askedPeers, links[i].Peer)
+		}
+		p.askedAt = now
+		r.send(p, now, out)
+	}
+	return true
+}
+
+// spaceRetry is what retryInOrder has found among a space's older writes.
+type spaceRetry struct {
+	isStuck     bool // the oldest write is overdue
+	hasUnstored bool // a write has no receipt at all
+}
+
+// retryInOrder retries a backlog. A neighbour can give no receipt while it lacks an earlier write, so nothing is repeated until a
+// space's oldest write is overdue, or its oldest without a receipt. Then all that are overdue queue up again.
+func (r *Replica) retryInOrder(now time.Duration, out *step.Effects) {
+	spaces := map[op.SpaceID]spaceRetry{}
+	for _, p := range r.waiting {
+		s, hasOlder := spaces[p.space]
+		isDue := now >= p.askedAt+r.cfg.Retry && r.countMissing(p, now) > 0
+		isFirst := !hasOlder || !s.hasUnstored && len(p.from) == 0
+		if isFirst && isDue && (r.demoteOverdue(p, now) || !p.isHeld) {
+			s.isStuck = true
+			p.askedAt, p.askedPeers = now, p.askedPeers[:0]
+			p.attempts++
+			r.askPassivePeers(p, now, out)
+		}
+		if isDue && s.isStuck && !p.isHeld {
+			p.askedPeers = p.askedPeers[:0]
+			r.hold(p)
+		}
+		s.hasUnstored = s.hasUnstored || len(p.from) == 0
+		spaces[p.space] = s
+	}
+	r.sendHeld(now, out)
+}
+
+// demoteOverdue ranks the neighbours that are long overdue with a write's receipt behind all others. Changing to another is costly,
+// so they get time to fetch what they lack. It reports whether there are any.
+func (r *Replica) demoteOverdue(p *pendingWrite, now time.Duration) (found bool) {
+	const patience = 3 // retry periods
+	lowest := 0
+	for _, l := range r.overlay.Links() {
+		lowest = min(lowest, r.receipts[l.Conn])
+	}
+	for i := range p.sent {
+		s := &p.sent[i]
+		if s.IsOpen() && s.IsOverdue(patience*r.cfg.Retry, now) && !slices.Contains(p.from, r.overlay.Link(s.conn).Peer) {
+			r.receipts[s.conn] = min(r.receipts[s.conn], lowest-1)
+			found = true
+		}
+	}
+	return found
+}

@@ -15,8 +15,8 @@ import (
 const StallEvents = sim.OnSend | sim.OnPacket | sim.OnDrained
 
 // Stalls records when the link between two honest hosts was stalled: a reliable message had been on its way for longer than
-// the network's latency, the sender had no credit, or its slow uplink was saturated. No formula bounds that time, because a message also waits for the
-// retransmissions of all those before it.
+// the network's latency, the sender had no credit, or either end's slow link was saturated. No formula bounds that time, because a
+// message also waits for the retransmissions of all those before it.
 type Stalls struct {
 	truth     truth.Index
 	crossing  time.Duration
@@ -166,7 +166,7 @@ func (s *Stalls) Between(a, b sim.HostID, now time.Duration) (all []truth.Pause)
 	if there == nil {
 		return nil
 	}
-	all = slices.Concat(s.uplinks[a].saturated, s.uplinks[b].saturated)
+	all = slices.Concat(s.uplinks[a].saturated, s.uplinks[b].saturated, s.downlinks[a].saturated, s.downlinks[b].saturated)
 	for _, f := range [...]*flow{there, there.back} {
 		all = append(all, f.stalls...)
 		for _, m := range f.inFlight {

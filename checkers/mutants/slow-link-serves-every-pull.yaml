@@ -1,14 +1,20 @@
 about: A supplier sends whole packs to every neighbour that pulls, however slow its uplink is, and pulls follow a fixed timeout.
 file: node/gossip/reconcile_supply.go
-find: "if !p.link.Upload().IsCrowded(s.now) {"
+find: "if !s.hasOtherSource(p) {"
 replace: "if p.link != nil {"
 also:
   - file: node/gossip/reconcile_supply.go
-    find: "(x.unanswered == 0 || p.link.Upload().HasRoom(s.now))"
+    find: "x.unanswered == 0 || !x.isOnTrial && p.link.Upload().HasRoom(s.now)"
     replace: "x.unanswered < 4"
   - file: node/gossip/reconcile_supply.go
     find: "min(x.packLimit, path.FrameBytes(s.now))"
     replace: "x.packLimit"
+  - file: node/gossip/reconcile_serve.go
+    find: "s.wasJustTurnedAway(p) || s.servesAnother(p)"
+    replace: "p.link == nil"
+  - file: node/gossip/reconcile_schedule.go
+    find: "return pulls >= 2"
+    replace: "return pulls < 0"
   - file: node/gossip/reconcile_pull.go
     find: "return min(x.wait.Deadline(), x.since+maxSyncDuration)"
     replace: "return x.since + syncTimeout"

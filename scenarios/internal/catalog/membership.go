@@ -12,7 +12,7 @@ func membershipTopic() Topic {
 		newestOnly(churn()), newestOnly(flashCrowd()), portable(oldInvitations()), portable(movedOn()),
 		portable(manySpaces()), portable(manyCircles()), portable(pairs()), portable(slowGossip()),
 		newestOnly(SteadyGossip()), newestOnly(slowUplinks()), newestOnly(hyparviewPaper()),
-		newestOnly(plumtreePaper()), newestOnly(reloadAlone()),
+		newestOnly(plumtreePaper()), newestOnly(reloadAlone()), newestOnly(tunnel()),
 	}}
 }
 
@@ -160,6 +160,23 @@ func slowUplinks() Scenario {
 		{Spec: &workload.Roles{By: []string{"owners"}, Of: []string{"guests"}, Changes: 30, Revoke: 0.3}},
 	}
 	s.Faults = []Fault{{Spec: &fault.SlowSpec{Who: fault.Who{Groups: []string{"mobile"}}, When: between(5*time.Second, 28*time.Second), Bandwidth: 128e3}}}
+	return s
+}
+
+// tunnel leaves a phone with a backlog in both directions.
+// It covers VM-6, REP-3, SIM-2.
+func tunnel() Scenario {
+	const rate = 128e3
+	s := base("tunnel", "A phone with 128 kbit/s is offline for 12 s, while it and the others write. Both backlogs must cross its link without needless copies.")
+	s.Nodes, s.Network.Congestion = 8, true
+	s.Groups = append(s.Groups, Group{Name: "phone", Count: 1, Role: "member", Up: rate, Down: rate})
+	s.Work = nil
+	for _, group := range []string{"people", "phone"} {
+		s.Work = append(s.Work, Work{Spec: &workload.Broadcasts{
+			Groups: []string{group}, Operations: 50, Begin: 17 * time.Second, Every: 200 * time.Millisecond, Bytes: 2000,
+		}})
+	}
+	s.Faults = []Fault{{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{"phone"}}, When: between(16*time.Second, 28*time.Second)}}}
 	return s
 }
 

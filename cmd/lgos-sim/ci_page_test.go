@@ -18,8 +18,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// plantedTogether builds the command with several mutants at once.
-func plantedTogether(t *testing.T, names ...string) (binary string, mutants []search.Mutant) {
+// buildWithMutants builds the command with several mutants at once.
+func buildWithMutants(t *testing.T, names ...string) (binary string, mutants []search.Mutant) {
 	for _, name := range names {
 		m, err := search.ReadMutant(filepath.Join("..", "..", "checkers", "mutants", name+".yaml"))
 		if err != nil {
@@ -50,7 +50,7 @@ func plantedTogether(t *testing.T, names ...string) (binary string, mutants []se
 func TestCIPageLeadsToExplanations(t *testing.T) {
 	slow.Skip(t)
 	pagetest.Require(t)
-	binary, mutants := plantedTogether(t, "crdt-register-tie-by-arrival", "journal-judges-bodies-alone", "compute-quorum-one-less")
+	binary, mutants := buildWithMutants(t, "crdt-register-tie-by-arrival", "journal-judges-bodies-alone", "compute-quorum-one-less")
 	work := scratchClone{t, t.TempDir()} // only a folder to run in
 	work.write("good.yaml", tinyScenario)
 	var checkers []string

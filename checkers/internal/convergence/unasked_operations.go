@@ -23,7 +23,8 @@ func replacesRestoredAttachment(o *model.Operation) bool {
 	deletion := o.Changes()[len(o.Changes())-1]
 	isOriginal := func(x *model.Operation) bool {
 		isDeleted := deletion.Code == model.DeleteElement && deletion.Element == model.ElementOf(x, 0)
-		return isDeleted && x.Kind == o.Kind && x.User == o.User && x.Schedules() != nil && bytes.Equal(hashIn(x), hashIn(o))
+		isAlike := x.Kind == o.Kind && x.User == o.User
+		return isDeleted && isAlike && x.Schedules() != nil && bytes.Equal(hashIn(x), hashIn(o))
 	}
 	return slices.ContainsFunc(o.Space.Ops, isOriginal)
 }

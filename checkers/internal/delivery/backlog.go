@@ -110,7 +110,9 @@ func perReplica(operations, replicas int) float64 {
 func (b *backlog) add(at time.Duration, pending, overdue float64) {
 	n := len(b.at)
 	same := func(i int) bool { return b.pending[i] == pending && b.overdue[i] == overdue }
-	if n > 0 && b.at[n-1] == at || n > 1 && same(n-1) && same(n-2) {
+	isRepeat := n > 0 && b.at[n-1] == at
+	isLevel := n > 1 && same(n-1) && same(n-2)
+	if isRepeat || isLevel {
 		n--
 	}
 	b.at, b.pending, b.overdue = append(b.at[:n], at), append(b.pending[:n], pending), append(b.overdue[:n], overdue)

@@ -65,7 +65,8 @@ func (d *Checker) checkReceiptRequested(h sim.HostID) {
 	t, op := o.needReceipt, o.needReceipt.op
 	o.needReceipt = nil
 	isAhead := func(earlier *trackedOp) bool {
-		return earlier.op.Host == h && earlier.saved >= 0 && earlier.saved <= t.saved && earlier != t && earlier.wasWaitingAt(t.saved)
+		isEarlier := earlier != t && earlier.saved >= 0 && earlier.saved <= t.saved
+		return earlier.op.Host == h && isEarlier && earlier.wasWaitingAt(t.saved)
 	}
 	if slices.ContainsFunc(d.order, isAhead) {
 		d.props.receiptsRequested.Skip("it waits behind an earlier write")

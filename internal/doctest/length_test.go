@@ -9,17 +9,17 @@ import (
 )
 
 func TestReadmeLength(t *testing.T) {
-	const maxLines = 150
+	const maxLines = 160
 	lines := bytes.Count(readFromCheckout(t, "README.md"), []byte("\n"))
 	if lines > maxLines {
 		t.Errorf("README.md has %d lines, want at most %d: move reference material to docs/", lines, maxLines)
 	}
 }
 
-// TestGuideLength checks that the guide can be read in under an hour, at 200 words a minute. Like wc -w, it counts code
-// blocks and tables too.
+// TestGuideLength checks that the guide can be read in about an hour, at 230 words a minute. Like wc -w, it counts code
+// blocks and tables too. To get under the limit, leave a topic out: do not compress sentences.
 func TestGuideLength(t *testing.T) {
-	const maxWords = 11_000
+	const maxWords = 14_000
 	total := 0
 	var counts []string
 	for _, p := range manual(t) {

@@ -35,7 +35,7 @@ func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel
 		return false
 	}
 	isChunk := topic == content.Topic && len(body) >= minChunkFrame
-	mustWait := isChunk && !l.Upload().TakeChunk(n.now.Mono)
+	mustWait := isChunk && !l.Upload().TakeChunk(len(body), n.now.Mono)
 	if mustWait || !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
 		return false
 	}

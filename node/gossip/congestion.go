@@ -9,6 +9,9 @@ import (
 // While a node's uplink is congested, the copies that its requests for receipts carry are all that it can afford. Their receivers
 // pass them on. The other neighbours get announcements, and only afterwards, or they would all ask this node.
 
+// burstBytes is the size from which the copies that are queued for a peer are a burst, as when a missing parent has arrived.
+const burstBytes = 8 << 10
+
 // isCongested reports whether the uplink has no room for further copies.
 func (b *Broadcast) isCongested() bool { return b.overlay.Uplink().IsCongested(b.now) }
 
@@ -20,12 +23,21 @@ func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
 	if priority == priorityLarge && len(p.queues[prioritySmall]) > 0 {
 		return true
 	}
-	path := p.Link.Upload()
-	if p.queues[priority][0].isRequested && path.PushRoom(b.now) <= 0 {
+	if b.pushRoom(p, priority) <= 0 {
 		b.overlay.Probe(p.Link, b.out) // the requests under way may never be answered
 		return true
 	}
-	return path.IsBackedUp(b.now)
+	return p.Link.Upload().IsBackedUp(b.now)
+}
+
+// pushRoom returns how many bytes of a peer's next copies its window allows. Copies that come one by one need no room.
+func (b *Broadcast) pushRoom(p *Peer, priority int) int {
+	queue := p.queues[priority]
+	isBurst := len(queue) > 1 && p.bytes >= burstBytes
+	if priority == priorityRights || !isBurst && !queue[0].isRequested {
+		return pushBytes
+	}
+	return min(p.Link.Upload().PushRoom(queue[0].isRequested, b.now), pushBytes)
 }
 
 // copies selects queued copies.

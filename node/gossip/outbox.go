@@ -133,10 +133,7 @@ func (b *Broadcast) send() {
 func (b *Broadcast) push(p *Peer, k int) {
 	f, size := &b.gossip, 0
 	f.Space, f.Ops = p.topic.Space, f.Ops[:0]
-	most := pushBytes
-	if p.queues[k][0].isRequested {
-		most = min(most, p.Link.Upload().PushRoom(b.now))
-	}
+	most := b.pushRoom(p, k)
 	for _, x := range p.queues[k] {
 		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > most {
 			break

@@ -2,18 +2,22 @@ package flow
 
 import "time"
 
-// Files get what operations leave of a slow uplink. They go to one peer at a time, since a whole copy can be passed on and many
+// Files get what operations leave of a slow uplink. On the slowest they go to one peer at a time, since a whole copy can be passed on and many
 // parts cannot.
 
 const (
 	reservation = 8 * time.Second  // a peer that was turned away comes back within this time
 	turnPause   = 6 * time.Second  // between two chunks, which ends a peer's turn
 	longestTurn = 30 * time.Second // while others wait
+
+	leastShare = 6      // files always get one part of so many, or their downloads would give up
+	turnRate   = 20_000 // in bytes per second; a faster link serves several peers in time
 )
 
 // fileShare decides which chunks may use a slow link.
 type fileShare struct {
 	reservedUntil time.Duration // for operations
+	shareAt       time.Duration // when a chunk may go nevertheless
 
 	holder              *Path // of the turn; may be nil
 	turnSince, lastSend time.Duration
@@ -30,9 +34,9 @@ func (a *Access) Reserve(now time.Duration) {
 func (a *Access) IsReserved(now time.Duration) bool { return now < a.files.reservedUntil }
 
 // TakeChunk reports whether a chunk of a file may be pushed now.
-func (p *Path) TakeChunk(now time.Duration) bool {
+func (p *Path) TakeChunk(bytes int, now time.Duration) bool {
 	a, f := p.access, &p.access.files
-	if p.IsBackedUp(now) || a.IsReserved(now) {
+	if p.IsBackedUp(now) || a.IsReserved(now) && now < f.shareAt {
 		return false
 	}
 	isTaken := f.holder != nil && now < f.lastSend+turnPause && now < f.turnSince+longestTurn
@@ -41,8 +45,11 @@ func (p *Path) TakeChunk(now time.Duration) bool {
 		f.holder, f.turnSince, f.lastSend = p, now, now
 	case f.holder == p:
 		f.lastSend = now
-	case a.IsCongested(now):
+	case a.IsCongested(now) && a.limit < turnRate:
 		return false
+	}
+	if a.hasLimit(now) {
+		f.shareAt = now + leastShare*transferTime(bytes, a.limit)
 	}
 	return true
 }

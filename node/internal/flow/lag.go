@@ -24,6 +24,7 @@ type lag struct {
 
 	lateAt     time.Duration // of the last answer to a probe, if that was late
 	quietUntil time.Duration
+	keepsUp    bool // the peer has taken a burst promptly, and has not had a standing queue since
 }
 
 // addPushed takes pushed bytes, and reports whether they come at a pace that a slow peer may not keep.
@@ -57,11 +58,13 @@ func (l *lag) confirm(r *Request, excess, now time.Duration) {
 	switch {
 	case excess < lagDelay:
 		l.lateAt, l.quietUntil = 0, 0
+		l.keepsUp = l.keepsUp || r.ahead >= lagBytes && now-r.sentAt < lagDelay
 	case r.key.Kind != Probe:
 	case l.lateAt == 0:
 		l.lateAt = now
 	case r.sentAt >= l.lateAt:
 		l.quietUntil = now + min(2*excess, longestQuiet)
+		l.keepsUp = false
 	}
 }
 
@@ -76,5 +79,11 @@ func (p *Path) IsLagging(now time.Duration) bool {
 	return now < p.quietUntil || p.unconfirmed(now) >= lagBytes && p.IsLate(now)
 }
 
-// PushRoom returns the bytes that may be pushed before the next answer, to a peer that has asked for them.
-func (p *Path) PushRoom(now time.Duration) int { return max(p.window, 2*lagBytes) - p.unconfirmed(now) }
+// PushRoom returns the bytes that may be pushed before the next answer. Requested ones always keep to the window. A burst
+// of others does so until the peer has shown that it keeps up.
+func (p *Path) PushRoom(isRequested bool, now time.Duration) int {
+	if p.keepsUp && !isRequested {
+		return maxWindow
+	}
+	return max(p.window, 2*lagBytes) - p.unconfirmed(now)
+}

@@ -210,10 +210,10 @@ func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
 // hasRoomForAncestors reports whether a host may write, in a number of bytes, the ancestors of an operation that are not safe on its
 // disk. One that has evicted operations writes no more copies under the same quota.
 func (d *Checker) hasRoomForAncestors(h sim.HostID, p *trackedOp, room int64) bool {
-	if !d.History.Resolve(p.op) || p.op.Index < 0 {
-		return true
-	}
 	hasEvicted := d.hosts[h].budget.evicted.Count() > 0
+	if !d.History.Resolve(p.op) || p.op.Index < 0 { // its ancestors are not known yet
+		return !hasEvicted
+	}
 	for _, i := range p.op.Space.PastOf(p.op).Members() {
 		o := p.op.Space.Ops[i]
 		ancestor := d.tracked[o.ID]

@@ -99,13 +99,16 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 }
 
 // followsStalls reports whether a host that held a broadcast back had reason to take a link for a slow one. A node that is cut off
-// announces nothing, so the author always counts as such a host.
+// announces nothing, so the author always counts as such a host. So does one whose links stalled during the broadcast, since it may
+// have had no room for the announcement.
 func (c *Conservation) followsStalls(b *broadcast) bool {
-	since := b.began - c.History.Truth.Node.LongestSilence
 	for i := range c.History.Truth.Hosts {
 		h := sim.HostID(i + 1)
-		mayHaveHeld := h == b.op.Host || b.heldBy.Has(int(h))
-		if mayHaveHeld && c.History.Conns.Stalls.SeemedSlow(h, since, b.last) {
+		since := b.began
+		if h == b.op.Host || b.heldBy.Has(int(h)) {
+			since -= c.History.Truth.Node.LongestSilence
+		}
+		if b.reached.Has(int(h)) && c.History.Conns.Stalls.SeemedSlow(h, since, b.last) {
 			return true
 		}
 	}

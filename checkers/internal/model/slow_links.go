@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -71,6 +72,17 @@ func (s *Stalls) WasSaturated(h sim.HostID, since time.Duration) bool {
 	return s.uplinks[h].wasSaturated(since) || s.downlinks[h].wasSaturated(since)
 }
 
+// noticedDelay is the least delay of a message that can make an answer seem late.
+const noticedDelay = 200 * time.Millisecond
+
+// marginOf returns by how much the latency between two hosts is below the network's.
+func (s *Stalls) marginOf(a, b sim.HostID) time.Duration {
+	if s.truth.Net.Between == nil {
+		return 0
+	}
+	return max(s.truth.Net.Latency-s.truth.Net.Between(a, b), 0)
+}
+
 // SeemedSlow reports whether a host's links stalled in a period as a slow link does: one of them for long, or several. A node sees
 // only late answers, so it cannot tell retransmissions or a throttled peer from a queue.
 func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
@@ -78,7 +90,8 @@ func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
 	stalledLinks := 0
 	for _, peer := range s.Peers(h) {
 		var longest time.Duration
-		for _, p := range s.Between(h, peer, to) {
+		f := s.flows[h][peer]
+		for _, p := range slices.Concat(s.Between(h, peer, to), f.delays, f.back.delays) {
 			if p.Begin <= to && p.End >= from {
 				longest = max(longest, p.End-p.Begin)
 			}

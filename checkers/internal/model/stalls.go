@@ -33,6 +33,10 @@ type flow struct {
 	back     *flow
 	inFlight []sentMessage // in the order of sending
 	stalls   []truth.Pause // that have ended
+
+	// The same, measured against the latency of this pair of hosts, and only if a node would notice.
+	delays []truth.Pause
+	margin time.Duration // by which that latency is below the network's
 }
 
 type sentMessage struct {
@@ -110,8 +114,8 @@ func (s *Stalls) follow(e *sim.Event, change ConnChange) {
 		return
 	}
 	if s.flows[e.Host][c.Peer] == nil {
-		f := &flow{}
-		f.back = &flow{back: f}
+		f := &flow{margin: s.marginOf(e.Host, c.Peer)}
+		f.back = &flow{back: f, margin: f.margin}
 		s.flows[e.Host][c.Peer] = f
 		s.flows[c.Peer][e.Host] = f.back
 	}
@@ -141,6 +145,9 @@ func (f *flow) arrive(message fingerprint, now time.Duration) {
 	}
 	arrived := f.inFlight[i]
 	f.stall(arrived.due, now)
+	if due := arrived.due - f.margin; now-due >= noticedDelay {
+		f.delays = withPause(f.delays, due, now)
+	}
 	kept := slices.DeleteFunc(f.inFlight[:i+1], func(m sentMessage) bool { return m.conn == arrived.conn })
 	if i+1 == len(f.inFlight) {
 		f.inFlight = kept // reuses the array
@@ -150,14 +157,18 @@ func (f *flow) arrive(message fingerprint, now time.Duration) {
 	copy(f.inFlight, kept)
 }
 
-func (f *flow) stall(begin, end time.Duration) {
-	switch last := len(f.stalls) - 1; {
+func (f *flow) stall(begin, end time.Duration) { f.stalls = withPause(f.stalls, begin, end) }
+
+// withPause adds a pause to those that have ended before it, and merges it with the last if they overlap.
+func withPause(pauses []truth.Pause, begin, end time.Duration) []truth.Pause {
+	switch last := len(pauses) - 1; {
 	case begin >= end:
-	case last >= 0 && begin <= f.stalls[last].End:
-		f.stalls[last] = truth.Pause{Begin: min(begin, f.stalls[last].Begin), End: end}
+	case last >= 0 && begin <= pauses[last].End:
+		pauses[last] = truth.Pause{Begin: min(begin, pauses[last].Begin), End: end}
 	default:
-		f.stalls = append(f.stalls, truth.Pause{Begin: begin, End: end})
+		pauses = append(pauses, truth.Pause{Begin: begin, End: end})
 	}
+	return pauses
 }
 
 // Between returns the stalls so far of the link between two hosts, in either direction.

@@ -108,12 +108,17 @@ func (s *spaceSync) onWant(p *partner, f *wire.Want) {
 
 // sendWanted sends the requested operations as far as the link's credit allows.
 func (s *spaceSync) sendWanted(p *partner) {
+	sent := 0
 	s.g.batches(p.wanted, func(ops [][]byte) {
 		if p.link.Roomy() {
-			s.g.overlay.SendData(p.link, &wire.Push{Space: s.log.ID, Ops: ops}, totalBytes(ops), s.out)
+			s.send(p, &wire.Push{Space: s.log.ID, Ops: ops})
+			sent += totalBytes(ops)
 			p.wanted = p.wanted[len(ops):]
 		}
 	})
+	if sent > 0 { // a probe between the frames could take the last of the credit
+		s.g.overlay.MeasureData(p.link, sent, s.out)
+	}
 }
 
 // uncounted is the count of a claim that did not come from a frontier.

@@ -82,6 +82,11 @@ func (o *Overlay) Probe(l *Link, out *step.Effects) {
 // SendData sends a reliable frame with data that the peer does not answer, and measures the uplink with it if there is much.
 func (o *Overlay) SendData(l *Link, f wire.Frame, bytes int, out *step.Effects) {
 	o.Send(l, step.Reliable, f, out)
+	o.MeasureData(l, bytes, out)
+}
+
+// MeasureData is the second half of SendData, for frames that have been sent already.
+func (o *Overlay) MeasureData(l *Link, bytes int, out *step.Effects) {
 	if len(l.active) == 0 {
 		o.access.up.PushBlind(bytes, o.now)
 	} else if l.Upload().Push(bytes, o.now) {

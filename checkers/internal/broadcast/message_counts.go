@@ -108,6 +108,9 @@ func (c *Conservation) followsStalls(b *broadcast) bool {
 		if h == b.op.Host || b.heldBy.Has(int(h)) {
 			since -= c.History.Truth.Node.LongestSilence
 		}
+		if b.heldBy.Has(int(h)) && c.History.Conns.Stalls.HasDistantPeer(h) {
+			return true
+		}
 		if b.reached.Has(int(h)) && c.History.Conns.Stalls.SeemedSlow(h, since, b.last) {
 			return true
 		}

@@ -83,6 +83,13 @@ func (s *Stalls) marginOf(a, b sim.HostID) time.Duration {
 	return max(s.truth.Net.Latency-s.truth.Net.Between(a, b), 0)
 }
 
+// HasDistantPeer reports whether a host has had a link with a round trip of over a second. Until its first probe there is answered,
+// a node cannot tell that from a queue.
+func (s *Stalls) HasDistantPeer(h sim.HostID) bool {
+	const distant = 500 * time.Millisecond
+	return slices.ContainsFunc(s.Peers(h), func(peer sim.HostID) bool { return s.truth.Net.Latency-s.marginOf(h, peer) > distant })
+}
+
 // SeemedSlow reports whether a host's links stalled in a period as a slow link does: one of them for long, or several. A node sees
 // only late answers, so it cannot tell retransmissions or a throttled peer from a queue.
 func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {

@@ -69,7 +69,9 @@ func (d *Checker) wasInSlowBacklog(p *trackedOp, since, until time.Duration) boo
 	const backlog = 8
 	author, waiting := p.op.Host, 0
 	for _, x := range d.authored {
-		if x.op.Host == author && x.saved > 0 && x.saved < until && (x.at < 0 || x.at > since) {
+		wasSaved := x.saved > 0 && x.saved < until
+		wasUndurable := x.at < 0 || x.at > since
+		if x.op.Host == author && wasSaved && wasUndurable {
 			waiting++
 		}
 	}

@@ -286,7 +286,11 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 		n.overlay.Send(links[s.turn%len(links)], step.Reliable, &wire.Want{Space: l.ID, IDs: wire.IDsOf(ids...)}, n.out)
 	}
 	const maxDoublings = 4
-	host{n}.After(timing.Retry<<min(s.inVain/max(2*len(links), 1), maxDoublings), func() { n.askForWithheld(s) })
+	pause := timing.Retry << min(s.inVain/max(2*len(links), 1), maxDoublings)
+	if n.overlay.IsSparing() { // the last answer may still be queued
+		pause = max(pause, timing.LongestSilence)
+	}
+	host{n}.After(pause, func() { n.askForWithheld(s) })
 }
 
 // isWithheld reports whether the node's copy of an operation lacks a payload that is not erased. It gives no receipt for that.

@@ -4,7 +4,7 @@ find: "if !s.hasOtherSource(p) {"
 replace: "if p.link != nil {"
 also:
   - file: node/gossip/reconcile_supply.go
-    find: "x.unanswered == 0 || !x.isOnTrial && p.link.Upload().HasRoom(s.now)"
+    find: "x.unanswered == 0 || !x.isOnTrial && p.link.Upload().HasRoomForPack(s.now)"
     replace: "x.unanswered < 4"
   - file: node/gossip/reconcile_supply.go
     find: "min(x.packLimit, path.FrameBytes(s.now))"
@@ -13,7 +13,7 @@ also:
     find: "s.wasJustTurnedAway(p) || s.servesAnother(p)"
     replace: "p.link == nil"
   - file: node/gossip/reconcile_schedule.go
-    find: "return pulls >= 2"
+    find: "return pulls >= most"
     replace: "return pulls < 0"
   - file: node/gossip/reconcile_pull.go
     find: "return min(x.wait.Deadline(), x.since+maxSyncDuration)"

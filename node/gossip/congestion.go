@@ -3,6 +3,7 @@ package gossip
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -13,14 +14,18 @@ import (
 const burstBytes = 8 << 10
 
 // isCongested reports whether the uplink has no room for further copies.
-func (b *Broadcast) isCongested() bool { return b.overlay.Uplink().IsCongested(b.now) }
+func (b *Broadcast) isCongested() bool {
+	uplink := b.overlay.Uplink()
+	return uplink.IsCongested(b.now) || uplink.HasLongQueue(b.now)
+}
 
 // holdsBack reports whether a peer's next copy must wait, for the uplink or for the peer. It may get it elsewhere meanwhile.
 func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
 	if priority == priorityRights {
 		return false
 	}
-	if priority == priorityLarge && len(p.queues[prioritySmall]) > 0 {
+	holdsSmall := func(q *Peer) bool { return q.Link == p.Link && len(q.queues[prioritySmall]) > 0 }
+	if priority == priorityLarge && slices.ContainsFunc(b.busy, holdsSmall) { // in any space
 		return true
 	}
 	if b.pushRoom(p, priority) <= 0 {
@@ -30,14 +35,22 @@ func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
 	return p.Link.Upload().IsBackedUp(b.now)
 }
 
-// pushRoom returns how many bytes of a peer's next copies its window allows. Copies that come one by one need no room.
+// pushRoom returns how many bytes of a peer's next copies the windows allow. Copies that come one by one need no room, until the
+// shared window is blocked.
 func (b *Broadcast) pushRoom(p *Peer, priority int) int {
 	queue := p.queues[priority]
 	isBurst := len(queue) > 1 && p.bytes >= burstBytes
-	if priority == priorityRights || !isBurst && !queue[0].isRequested {
-		return pushBytes
+	uplink, room := b.overlay.Uplink(), pushBytes
+	if priority == priorityRights {
+		return room
 	}
-	return min(p.Link.Upload().PushRoom(queue[0].isRequested, b.now), pushBytes)
+	if isBurst || queue[0].isRequested {
+		room = min(room, p.Link.Upload().PushRoom(queue[0].isRequested, b.now))
+	}
+	if len(queue) > 1 || uplink.IsBlocked(b.now) {
+		room = min(room, uplink.SharedRoom())
+	}
+	return room
 }
 
 // copies selects queued copies.
@@ -49,7 +62,7 @@ const (
 )
 
 // withdrawCopies keeps unrequested copies from a congested uplink. A peer that lags gets none, since it will have asked others or
-// pulled them by the time they arrive.
+// pulled them by the time they arrive. One that has lagged lately gets only those that it requests.
 func (b *Broadcast) withdrawCopies() {
 	if len(b.busy) == 0 {
 		return
@@ -60,7 +73,7 @@ func (b *Broadcast) withdrawCopies() {
 		case p.bytes == 0:
 		case p.Link.IsLagging(b.now):
 			p.withdraw(allCopies, !isCutOff)
-		case isCutOff || isCongested:
+		case isCutOff || isCongested || p.Link.Upload().HasLagged(b.now):
 			p.withdraw(unrequestedCopies, !isCutOff)
 		}
 	}
@@ -80,6 +93,13 @@ func (p *Peer) withdraw(which copies, announces bool) {
 			}
 			return true
 		})
+	}
+}
+
+// dropStaleAnnouncements forgets the announcements that have been held back for so long that the peer has had time to pull them.
+func (b *Broadcast) dropStaleAnnouncements(p *Peer) {
+	if b.now >= p.havesSince+b.policy.Batch+timing.LongestSilence {
+		p.haves = nil
 	}
 }
 

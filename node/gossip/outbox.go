@@ -2,6 +2,7 @@ package gossip
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
@@ -30,6 +31,8 @@ type outbox struct {
 	haves  []wire.Mention
 	wants  []wire.Mention
 	listed bool // it is in Broadcast.busy
+
+	havesSince time.Duration // when the oldest of haves was queued
 }
 
 // queuedOp is an operation and its hop count on arrival at the peer.
@@ -58,6 +61,9 @@ func (t *Topic) Push(p *Peer, r *Rumour) {
 
 // Announce announces an operation to a peer, in the next batch for which the link has credit.
 func (t *Topic) Announce(p *Peer, m wire.Mention) {
+	if len(p.haves) == 0 {
+		p.havesSince = t.Now()
+	}
 	if t.node.limits.Allows(limits.AnnouncementsLimit, len(p.haves)+1) {
 		p.haves = append(p.haves, m)
 	}
@@ -121,6 +127,7 @@ func (b *Broadcast) send() {
 		for len(p.wants) > 0 {
 			p.wants = b.sendMentions(p, (*wire.IWant)(&b.ihave), p.wants)
 		}
+		b.dropStaleAnnouncements(p)
 		for len(p.haves) > 0 && b.announceAt == 0 && p.Link.Roomy() && !p.Link.IsLagging(b.now) {
 			p.haves = b.sendMentions(p, &b.ihave, p.haves)
 		}

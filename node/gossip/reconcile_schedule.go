@@ -143,10 +143,13 @@ func (s *spaceSync) startNextPull() (pending bool) {
 	return len(s.claimants) > 0
 }
 
-// awaitsQueuedPulls reports whether the responses to several pulls are probably in the queue before this node. Another pull would
+// awaitsQueuedPulls reports whether the responses to earlier pulls are probably in the queue before this node. Another pull would
 // only add the same operations to it.
 func (s *spaceSync) awaitsQueuedPulls() bool {
-	if !s.g.overlay.Uplink().IsDelayed(s.now) {
+	most := 2
+	if s.g.overlay.IsSparing() {
+		most = 1
+	} else if !s.g.overlay.Uplink().IsDelayed(s.now) {
 		return false
 	}
 	pulls := 0
@@ -155,7 +158,7 @@ func (s *spaceSync) awaitsQueuedPulls() bool {
 			pulls++
 		}
 	}
-	return pulls >= 2
+	return pulls >= most
 }
 
 // mayPullFrom reports whether a pull may start on a partner's link. While the peer owes a pull on another link, this one must have

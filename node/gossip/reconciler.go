@@ -166,7 +166,7 @@ func (s *spaceSync) nextPartner() (next *partner) {
 		}
 		if p.agreedCount == s.log.Count() && p.sentCount == p.agreedCount {
 			pause = idlePeriods
-		} else if p.isCatchingUp(s.log.Count()) && !s.g.overlay.Pinned(l) {
+		} else if p.isCatchingUp(s.log.Count()) && (!s.g.overlay.Pinned(l) || p.lags > frontierRepeats) {
 			pause = catchUpPeriods
 		}
 		if p.sentPeriod+pause <= s.periods && (next == nil || p.sentPeriod < next.sentPeriod) {
@@ -176,10 +176,12 @@ func (s *spaceSync) nextPartner() (next *partner) {
 	return next
 }
 
-// isCatchingUp reports whether a partner has said that it has less than this node, and has been told often enough.
+// isCatchingUp reports whether a partner that does not agree has been told often enough. It may have more operations than this
+// node, and still lack some.
 func (p *partner) isCatchingUp(count int) bool {
 	isTold := p.sentCount == count && p.repeats >= frontierRepeats
-	return p.receivedFrontier && int(p.advertisedCount) < count && (isTold || p.lags > frontierRepeats)
+	keepsLagging := int(p.advertisedCount) < count && p.lags > frontierRepeats
+	return p.receivedFrontier && (isTold || keepsLagging)
 }
 
 // sweep drops the state of removed spaces, closed links, parents that are no longer missing, and abandoned sessions.

@@ -79,6 +79,7 @@ func (o *Overlay) Pinned(l *Link) bool {
 // Heard must be called for every packet. If the peer exceeds its frame rate, it closes the link and returns false (I16).
 func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	l.lastHeard, l.probedAt = o.now, 0
+	o.access.up.Hear(l.paths.probe, o.now)
 	if !o.hasMembership() || l.frames.take(o.now, frameInterval, frameBurst) {
 		return true
 	}

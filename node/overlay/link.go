@@ -102,6 +102,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 }
 
 func (o *Overlay) sendBytes(l *Link, ch step.Channel, frame []byte, out *step.Effects) {
+	o.sentBytes += len(frame)
 	out.Scratch = frame
 	if l.mustFragment(frame) {
 		l.sendFragments(wire.Fragments(frame), out)

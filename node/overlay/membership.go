@@ -139,8 +139,10 @@ func (o *Overlay) Tick(out *step.Effects) {
 		v.maintainBridges(out)
 	}
 	o.maintainLinks(out)
+	o.updateSparing(out)
 	o.ticks++
 	for _, v := range o.views {
+		v.shed(out)
 		if o.ticks%Ticks == 0 {
 			v.cycle(out)
 		}

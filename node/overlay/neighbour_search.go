@@ -69,7 +69,7 @@ func (s *neighbourSearch) takeRequest(l *Link) *neighbourRequest {
 func (v *view) fill(out *step.Effects) {
 	size := v.size()
 	for _, w := range v.requests {
-		if v.now < w.since+requestGrace {
+		if v.now < w.since+requestGrace || v.dialsRarely() {
 			size++
 		}
 	}
@@ -77,6 +77,7 @@ func (v *view) fill(out *step.Effects) {
 	if !v.joined || v.now < v.joinedAt+requestGrace {
 		goal = v.minActive // the join's random walks bring the rest
 	}
+	goal = min(goal, v.wanted())
 	for ; size < goal && v.now >= v.pausedUntil; size++ {
 		lowPriority := v.refusals < v.maxActive-size
 		if !lowPriority && size == v.maxActive-1 {
@@ -185,6 +186,9 @@ func (v *view) onUnreachable(p step.Addr, silent bool) {
 	if len(v.neighbours) > 0 {
 		v.remembered.onUnreachable(p)
 	}
+	if v.dialsRarely() {
+		v.pausedUntil = max(v.pausedUntil, v.now+backoffMax)
+	}
 	known := len(v.passive)
 	if !silent || len(v.neighbours) > 0 {
 		v.passive = without(v.passive, p)
@@ -226,6 +230,9 @@ func (v *view) expire(out *step.Effects) {
 // retryLost retries the peers that fell silent, one at a time. Both ends evict if necessary, because each side of a
 // partition has refilled its views.
 func (v *view) retryLost(out *step.Effects) {
+	if v.dialsRarely() {
+		return
+	}
 	if len(v.lost) > 0 && v.now >= v.retryLostAt && !slices.ContainsFunc(v.requests, func(w *neighbourRequest) bool { return w.urgent && w.evicts }) {
 		p := v.lost[0]
 		v.lost = append(without(v.lost, p), p) // rotate, or a peer that refuses would take every retry

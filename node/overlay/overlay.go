@@ -68,6 +68,7 @@ type Overlay struct {
 	backoff     time.Duration
 	recentDials []recentDial
 	access      access
+	sparing
 
 	incompatible []incompatiblePeer
 

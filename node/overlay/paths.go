@@ -65,6 +65,11 @@ func (o *Overlay) IsCutOff() bool {
 	return o.access.up.IsStalled(timing.Retry, o.now) && !slices.ContainsFunc(o.links, isHeard)
 }
 
+// hasNeighbours reports whether any link leads to a neighbour.
+func (o *Overlay) hasNeighbours() bool {
+	return slices.ContainsFunc(o.links, func(l *Link) bool { return len(l.active) > 0 })
+}
+
 // Now returns the time that was last given to At.
 func (o *Overlay) Now() time.Duration { return o.now }
 
@@ -74,7 +79,6 @@ func (o *Overlay) Probe(l *Link, out *step.Effects) {
 	last := l.paths.probe
 	isUnderWay := last != nil && last.IsCarried() && o.now < last.SentAt()+timing.LongestWait
 	if len(l.active) > 0 && !isUnderWay {
-		l.Upload() // so that the probe is registered
 		o.sendProbe(l, out)
 	}
 }
@@ -101,10 +105,8 @@ func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
 
 // sendNeighbour sends any neighbour request. Each counts as a probe, since an answer does not say to which it belongs.
 func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
-	if path := l.paths.up; path != nil {
-		r := path.Send(probeKey(f.Space), 0, o.now)
-		l.paths.probe = &r
-	}
+	r := l.Upload().Send(probeKey(f.Space), 0, o.now)
+	l.paths.probe = &r
 	o.Send(l, step.Reliable, f, out)
 }
 

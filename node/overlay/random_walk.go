@@ -34,11 +34,11 @@ func (v *view) onForwardJoin(from *Link, f *wire.ForwardJoin, out *step.Effects)
 	p, ttl := cmp.Or(f.Peer, from.Peer), min(f.TTL, vacancyWalk)
 	next := v.nextHop(from.Peer, p)
 	far := ttl < vacancyWalk-1 // a neighbour's neighbour would form a triangle
-	if f.Vacancy && far && len(v.active)+len(v.requests) < v.maxActive && v.request(p, neighbourRequest{}, out) {
+	if f.Vacancy && far && len(v.active)+len(v.requests) < v.maxActive && !v.dialsRarely() && v.request(p, neighbourRequest{}, out) {
 		return
 	}
 	if ttl == 0 || next == nil {
-		if !f.Vacancy && v.isCandidate(p) {
+		if !f.Vacancy && v.isCandidate(p) && !v.dialsRarely() {
 			if full := v.full(); !full || v.mayEvict() {
 				v.request(p, neighbourRequest{evicts: full}, out)
 			}
@@ -72,7 +72,7 @@ func (v *view) cycle(out *step.Effects) {
 	}
 	v.offered = v.sample(next.Peer)
 	v.Send(next, step.Reliable, &wire.Shuffle{Space: v.space, Peers: v.offered}, out)
-	if v.size() < v.maxActive {
+	if v.size() < v.maxActive && !v.dialsRarely() {
 		v.Send(next, step.Reliable, &wire.ForwardJoin{Space: v.space, TTL: vacancyWalk, Vacancy: true}, out)
 	}
 }

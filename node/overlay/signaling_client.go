@@ -39,6 +39,7 @@ type Signaler struct {
 	answering map[sessionID]*pendingAnswers
 	callers   callers       // empty without negotiate, where an offerID does not tell boots apart
 	periodEnd time.Duration // when answered is next reset
+	load      signalLoad
 	now       time.Duration
 	overlay   *Overlay
 	learn     func(op.SpaceID, ...step.Addr)
@@ -190,6 +191,7 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 		if i = s.serviceIndex(in.Conn); i >= 0 {
 			s.services[i].wait = 0
 			s.onServicePacket(in, out)
+			s.shedCalls(len(in.Bytes), out)
 		}
 	}
 	return i >= 0

@@ -82,8 +82,7 @@ func (v *view) onNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 	}
 	w := v.requestFor(l.Peer)
 	crossed := w != nil && w.link != l && w.link.Version != 0 && w.tieBreak <= f.Lot
-	room := !v.full() || v.neighbour(l.Peer) != nil // the peer lost its other link, or restarted
-	if crossed || !room && !(f.Urgent && v.mayEvict()) {
+	if crossed || !v.admits(l.Peer, f.Urgent) {
 		v.takeRequest(l) // the Disconnect also cancels any slot that the peer is granting
 		v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space, Peers: v.sample(l.Peer)}, out)
 		v.learn([]step.Addr{l.Peer}, nil)
@@ -94,6 +93,17 @@ func (v *view) onNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 	if f.Join && l.walks.take(v.now, v.cfg.Membership.Cycle/maxWalksPerCycle, maxWalksPerCycle) {
 		v.announce(l, out)
 	}
+}
+
+// admits reports whether the view has room for a peer, or makes it.
+func (v *view) admits(p step.Addr, isUrgent bool) bool {
+	switch {
+	case v.neighbour(p) != nil: // the peer lost its other link, or restarted
+		return true
+	case v.declines():
+		return false
+	}
+	return !v.full() || isUrgent && v.mayEvict()
 }
 
 // mayEvict rate-limits evictions on behalf of other peers: a burst of one full view, then one per tick.

@@ -114,7 +114,7 @@ func (o *Overlay) checkPassiveViewSizes(at time.Duration, space decode.Key, host
 // slot. Passive views may lack a quarter; passive is the sum of their sizes.
 func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []sim.HostID, passive int) {
 	views := &o.truth.Views
-	active, slots, withViews := 0, 0, 0
+	active, slots, spared, withViews := 0, 0, 0, 0
 	for _, h := range hosts {
 		if !o.hosts[h].hasViews {
 			continue
@@ -123,7 +123,11 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 		active, withViews = active+n, withViews+1
 		links, _ := o.truth.LimitRange(h, truth.TabLinks)
 		_, side := o.truth.LimitRange(h, truth.SideLinks)
-		slots += min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
+		own := min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
+		slots += own
+		if o.maySpare(h, at) {
+			spared += 2 * (own - min(n, own)) // its missing neighbours may lack a replacement for it
+		}
 	}
 	if withViews == 0 {
 		return
@@ -138,6 +142,8 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 	switch p, least := o.props.activeViewsFill, slots-withViews; {
 	case active >= least:
 		p.Check()
+	case active >= least-spared:
+		p.Skip("a saturated link keeps few neighbours")
 	case truth.LacksRelay(&o.truth.Signals):
 		p.Skip("no relay")
 	default:
@@ -159,6 +165,12 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 				withViews, decode.ShortID(space), at/views.Cycle)
 		}
 	}
+}
+
+// maySpare reports whether a host may keep few neighbours, or has not had the time to replace them, because its link was saturated.
+func (o *Overlay) maySpare(h sim.HostID, at time.Duration) bool {
+	const evidenceAndPause = 2 // each lasts for at most the longest wait
+	return o.conns.Stalls.WasSaturated(h, at-evidenceAndPause*o.truth.Node.LongestWait-o.repairTime())
 }
 
 // checkStability checks that settled views stay much as they are among honest hosts: since the last sample, they have

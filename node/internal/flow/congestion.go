@@ -38,12 +38,17 @@ type answer struct {
 // isLate reports whether an answer has taken longer than jitter explains. Jitter grows with the distance.
 func (x answer) isLate() bool { return x.excess >= max(promptDelay, x.delay-x.excess) }
 
+// isExplainedBy reports whether the bytes before a request could have caused its answer's delay, on the slowest link.
+func (x answer) isExplainedBy(r *Request) bool {
+	return x.excess <= promptDelay+transferTime(r.bytesAhead(), MinRate)
+}
+
 // IsSlow reports whether the answers of several peers keep waiting in a queue.
 func (a *Access) IsSlow(now time.Duration) bool { return a.isSlow && now < a.evidenceUntil() }
 
 // IsCongested reports whether the link is slow and has requests under way, or whether they are expected to fill it.
 func (a *Access) IsCongested(now time.Duration) bool {
-	return a.IsSlow(now) && a.inFlight() > 0 || a.backlog(now) > queueTarget
+	return a.IsSlow(now) && a.inFlight() > 0 || a.backlog(now) > queueTarget || a.isJammed(now)
 }
 
 // NeedsProbes reports whether answers have been late, and only probes behind the next requests can show that the link is the cause.
@@ -65,8 +70,8 @@ func (a *Access) observeQueue(r *Request, x answer) {
 		a.forgetQueue()
 	case !x.isFirst && x.excess < promptDelay/4 && !a.IsSlow(x.at): // a distant peer is never prompt
 		a.forgetQueue()
-	case x.isLate() && a.couldQueue(r.sharedAhead, x.at):
-		a.onQueued(r, x)
+	case x.isLate() && a.couldQueue(r.bytesAhead(), x.at):
+		a.onQueued(r, x, a.HasLongQueue(x.at))
 	}
 }
 
@@ -92,12 +97,13 @@ func (c *congestion) evidenceUntil() time.Duration {
 
 func (c *congestion) forgetQueue() { c.proof, c.isSlow = proof{}, false }
 
-func (c *congestion) onQueued(r *Request, x answer) {
+// onQueued takes an answer that has waited behind the node's own bytes. isStanding says that other round trips have proven a queue.
+func (c *congestion) onQueued(r *Request, x answer, isStanding bool) {
 	if c.firstAt == 0 || x.at >= c.evidenceUntil() {
 		c.forgetQueue()
 		c.firstAt = x.at
 	}
-	if c.take(r, x); c.isComplete() {
+	if c.take(r, x); c.isComplete() || isStanding && x.isExplainedBy(r) {
 		c.provenUntil = x.at + rateMemory
 	}
 	c.isSlow = c.isSlow || x.at < c.provenUntil
@@ -117,10 +123,9 @@ type proof struct {
 // take counts a late answer, unless something else explains it better. A peer gives a receipt only when it has the operation's
 // parents, and an outage delays an answer for longer than any queue would.
 func (p *proof) take(r *Request, x answer) {
-	if r.key.Kind == Receipt || x.excess > promptDelay+transferTime(r.sharedAhead, MinRate) {
-		return
+	if r.key.Kind != Receipt && x.isExplainedBy(r) {
+		p.count(r.path.peer, r.sentAt)
 	}
-	p.count(r.path.peer, r.sentAt)
 }
 
 func (p *proof) count(peer step.Addr, sentAt time.Duration) {

@@ -11,6 +11,7 @@ import (
 const (
 	longDelay  = 2 * time.Second
 	shortDelay = time.Second
+	longWait   = 3 * time.Second // for a probe, while its peer is heard
 )
 
 // standingQueue is the evidence that all round trips of the node are long.
@@ -38,6 +39,34 @@ func (a *Access) ObserveRoundTrip(peer step.Addr, sentAt, now time.Duration) {
 		q.proof.count(peer, sentAt)
 		q.at, q.delay, q.short = now, delay, 0
 	}
+}
+
+// hearing is a period in which packets have kept arriving.
+type hearing struct{ since, at time.Duration }
+
+// Hear takes a packet from a peer, and the last probe to it, which may be nil. No outage holds up a probe while packets keep
+// arriving. So one that is overdue shows a queue, long before its answer does.
+func (a *Access) Hear(probe *Request, now time.Duration) {
+	if now >= a.hearing.at+longDelay {
+		a.hearing.since = now
+	}
+	a.hearing.at = now
+	if probe == nil || probe.isCounted || !probe.IsCarried() {
+		return
+	}
+	if now >= max(probe.sentAt, a.hearing.since)+2*a.window.least+longWait && probe.sentAt > a.promptSince {
+		probe.isCounted = true
+		a.ObserveRoundTrip(probe.path.peer, probe.sentAt, now)
+		a.standing.proof.persists = true
+	}
+}
+
+// UnqueuedAt returns when the last answer came that has not waited in any queue.
+func (a *Access) UnqueuedAt() time.Duration { return a.unqueuedAt }
+
+// HasLongQueue is IsDelayed, unless the distance to the peers explains the delay.
+func (a *Access) HasLongQueue(now time.Duration) bool {
+	return a.IsDelayed(now) && a.standing.delay >= 2*a.window.least+shortDelay
 }
 
 // IsDelayed reports whether the answers of several peers keep taking seconds.

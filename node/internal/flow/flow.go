@@ -8,7 +8,8 @@
 //     the measured delay and rate, between the caller's base and a ceiling.
 //   - An overdue request may go to another peer, and its late answer still counts. It is not repeated on the same connection
 //     while that still carries it, which is until a later request has been answered there.
-//   - A Path has a window, which keeps the queue before the slowest link at about a second.
+//   - A Path has a window, which keeps the queue before the slowest link at about a second. Pushes on all paths
+//     also share one.
 //
 // Timeouts depend on what the node's own link has shown with all peers, and not on the one that is awaited. A peer that trickles
 // earns time only at MinRate.
@@ -68,10 +69,13 @@ type Access struct {
 
 	congestion
 	forecast
-	standing standingQueue
-	files    fileShare
-	pushed   pushed
-	opposite *Access // the other direction, which the requests or their answers must pass too; may be nil
+	standing   standingQueue
+	unqueuedAt time.Duration // see UnqueuedAt
+	hearing    hearing
+	files      fileShare
+	pushed     pushed
+	window     sharedWindow
+	opposite   *Access // the other direction, which the requests or their answers must pass too; may be nil
 }
 
 // Pair makes two directions those of one link.
@@ -159,6 +163,7 @@ func (a *Access) measure(r *Request, delay, now time.Duration) {
 func (a *Access) onAnswer(r *Request, x answer) {
 	a.measure(r, x.delay, x.at)
 	a.observeQueue(r, x)
+	a.window.confirm(r, x)
 	if r.key.Kind == Probe || x.delay < shortDelay {
 		a.ObserveRoundTrip(r.path.peer, r.sentAt, x.at)
 	}

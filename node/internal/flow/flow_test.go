@@ -180,8 +180,8 @@ func TestPushedBytesAreProbedRarelyOnAFastLink(t *testing.T) {
 			l.answerNext()
 		}
 	}
-	if probes < 5 || probes > 10 || p.IsBackedUp(l.now) {
-		t.Errorf("%d probes in 10 s, want about one a second; backed up: %v", probes, p.IsBackedUp(l.now))
+	if probes < 5 || probes > 20 || p.IsBackedUp(l.now) {
+		t.Errorf("%d probes in 10 s, want one or two a second; backed up: %v", probes, p.IsBackedUp(l.now))
 	}
 }
 

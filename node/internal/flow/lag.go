@@ -13,6 +13,8 @@ const (
 	lagDelay     = 1200 * time.Millisecond // beyond the fastest answer
 	steadyPeriod = 5 * time.Second         // even the slowest link carries lagBytes from each neighbour in this time
 	longestQuiet = 8 * time.Second
+	longLag      = 3 * time.Second // one answer that is so late stops the pushes until the next
+	lagMemory    = time.Minute
 )
 
 // lag follows how far a peer is behind with the bytes that were pushed to it.
@@ -22,9 +24,10 @@ type lag struct {
 	unprobed int // bytes since the last request; they are forgotten when the period ends
 	periodAt time.Duration
 
-	lateAt     time.Duration // of the last answer to a probe, if that was late
-	quietUntil time.Duration
-	keepsUp    bool // the peer has taken a burst promptly, and has not had a standing queue since
+	lateAt      time.Duration // of the last answer to a probe, if that was late
+	quietUntil  time.Duration
+	laggedUntil time.Duration // see HasLagged
+	keepsUp     bool          // the peer has taken a burst promptly, and has not had a standing queue since
 }
 
 // addPushed takes pushed bytes, and reports whether they come at a pace that a slow peer may not keep.
@@ -62,8 +65,12 @@ func (l *lag) confirm(r *Request, excess, now time.Duration) {
 	case r.key.Kind != Probe:
 	case l.lateAt == 0:
 		l.lateAt = now
+		if excess >= longLag {
+			l.quietUntil = now + min(excess, longestQuiet)
+		}
 	case r.sentAt >= l.lateAt:
 		l.quietUntil = now + min(2*excess, longestQuiet)
+		l.laggedUntil = now + lagMemory
 		l.keepsUp = false
 	}
 }
@@ -78,6 +85,9 @@ func (p *Path) IsLate(now time.Duration) bool {
 func (p *Path) IsLagging(now time.Duration) bool {
 	return now < p.quietUntil || p.unconfirmed(now) >= lagBytes && p.IsLate(now)
 }
+
+// HasLagged reports whether the peer has recently had a standing queue. The copies of all its neighbours would only fill it again.
+func (p *Path) HasLagged(now time.Duration) bool { return now < p.laggedUntil }
 
 // PushRoom returns the bytes that may be pushed before the next answer. Requested ones always keep to the window. A burst
 // of others does so until the peer has shown that it keeps up.

@@ -33,12 +33,17 @@ func (p *pushed) take(now time.Duration) int {
 }
 
 // Push registers bytes that the peer does not answer. The next request covers them. It reports whether they are so many that the
-// caller should send a probe. A link that has not been slow needs at most one a second on each path.
+// caller should send a probe. A link that has not been slow needs one for half its shared window, and at most one more a second on
+// each path.
 func (p *Path) Push(bytes int, now time.Duration) (needsProbe bool) {
 	a := p.access
 	p.pushed.add(bytes, now)
 	a.pushed.add(bytes, now)
+	a.window.add(bytes, now)
 	isSteady := p.addPushed(bytes, now)
+	if a.window.needsProbe() {
+		return true
+	}
 	if a.hasLimit(now) {
 		return p.pushed.bytes >= max(smallBytes, int(a.limit/16))
 	}

@@ -68,6 +68,7 @@ func (p *Path) Close() {
 // Send registers a request that, with its answer, moves some bytes along the path.
 func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 	const overhead = 100 // the headers of a frame and of a packet
+	mark := p.access.window.addRequest(bytes+overhead, now)
 	firstSentAt := now
 	if covered := p.pushed.take(now); covered > 0 {
 		bytes += covered
@@ -77,7 +78,7 @@ func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 	p.lastSentAt = now
 	p.access.load(bytes, now)
 	p.access.markBusy(p)
-	r := Request{path: p, key: key, sentAt: now, bytes: bytes, firstSentAt: firstSentAt, delivered: p.access.delivered}
+	r := Request{path: p, key: key, sentAt: now, bytes: bytes, firstSentAt: firstSentAt, delivered: p.access.delivered, mark: mark}
 	r.end, r.sharedEnd = p.add(bytes, now), p.access.add(bytes, now)
 	r.pushedEnd = p.cover(now)
 	r.ahead, r.sharedAhead = p.inFlight(), p.access.inFlight()
@@ -114,6 +115,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 		p.leastDelay = delay
 	}
 	p.confirm(&r, delay-p.leastDelay, now)
+	p.compareWithOthers(delay, isFirst, now)
 	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
 	least := p.leastDelay
 	if p.access.IsSlow(now) || !p.knowsLeast { // a new path has never seen the link without its queue
@@ -122,6 +124,18 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	p.fitWindow(r.ahead, delay, least)
 	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: delay - least, isFirst: isFirst})
 	return true
+}
+
+// compareWithOthers judges a delay by the fastest answer of all peers. A path's own may include a queue that stood from its start.
+func (p *Path) compareWithOthers(delay time.Duration, isFirst bool, now time.Duration) {
+	least := p.access.window.least
+	switch {
+	case least == 0:
+	case isFirst && delay >= 2*least+longLag:
+		p.laggedUntil = now + lagMemory
+	case delay < min(p.leastDelay, 2*least+promptDelay)+promptDelay/2:
+		p.access.unqueuedAt = now
+	}
 }
 
 // fitWindow sets the window to the bytes that would wait for queueTarget, given that some have taken a delay.
@@ -142,6 +156,13 @@ func (p *Path) HasRoom(now time.Duration) bool {
 		return true
 	}
 	return !p.IsLimited(now) && max(p.inFlight(), p.access.inFlight()) < initialWindow
+}
+
+// HasRoomForPack is HasRoom for a transfer that has the peer's link to itself. Retransmissions look like a queue, and would shrink
+// the window until the connection is idle between two frames.
+func (p *Path) HasRoomForPack(now time.Duration) bool {
+	const leastInFlight = 12 << 10
+	return p.HasRoom(now) || p.inFlight() < leastInFlight && !p.access.IsDelayed(now)
 }
 
 // HasSharedRoom is HasRoom for a caller that could use any of several paths. On a slow link, they all share one window. An idle

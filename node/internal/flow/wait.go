@@ -20,6 +20,8 @@ type Request struct {
 	aheadSince         time.Duration // when the first of those on its path was sent
 	pushedEnd          int64         // the bytes that had been pushed on its path
 	delivered          int64         // Access.delivered at that time
+	mark               windowMark
+	isCounted          bool // as overdue; see Access.Hear
 }
 
 // SentAt returns when the request was sent.
@@ -38,6 +40,9 @@ func (r *Request) ReachedAt() time.Duration { return r.path.reachedAt }
 func (r *Request) pathRate(now time.Duration) int64 {
 	return rateOf(int64(r.ahead), max(now-r.aheadSince, time.Microsecond))
 }
+
+// bytesAhead returns the bytes that were under way on all connections when the request was sent, with its own.
+func (r *Request) bytesAhead() int { return max(r.sharedAhead, r.mark.bytes) }
 
 // IsOverdue reports whether the caller should turn to another peer. On a link that is fast or not measured, that is after base.
 func (r *Request) IsOverdue(base, now time.Duration) bool {

@@ -84,11 +84,11 @@ func (q *Quorums) followsAnother(r *round) bool {
 	})
 }
 
-// chooseBeacons returns the beacons to which a space's writes go while all is well. On a congested uplink they are just a quorum,
-// and the others fetch the operations from those.
-func (q *Quorums) chooseBeacons(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
+// chooseQuorum returns the beacons to which a space's writes go while all is well, or nil for all. On a congested uplink they are
+// just a quorum, and the others fetch the operations from those.
+func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
 	if !q.isShortOfBandwidth(now) {
-		return s.beacons
+		return nil
 	}
 	for _, p := range s.active {
 		responsive := slices.DeleteFunc(slices.Clone(p.Beacons), func(b step.Addr) bool {
@@ -99,7 +99,7 @@ func (q *Quorums) chooseBeacons(s *space, now time.Duration, out *step.Effects) 
 			return l == nil || l.Upload().IsSilent(timing.Retry, now)
 		})
 		if len(responsive) < p.Acks {
-			return s.beacons
+			return nil
 		}
 		slices.SortStableFunc(responsive, func(a, b step.Addr) int { return cmp.Compare(s.stateOf(b).agreed, s.stateOf(a).agreed) })
 		chosen = append(chosen, responsive[:p.Acks]...)
@@ -109,7 +109,8 @@ func (q *Quorums) chooseBeacons(s *space, now time.Duration, out *step.Effects) 
 
 // askToWrite sends the requests of a write round that are due.
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
-	chosen := q.chooseBeacons(r.space, now, out)
+	chosen := q.chooseQuorum(r.space, now, out)
+	lead := q.leadOf(r.space, chosen, now)
 	isSlow := q.host.Uplink.HasBeenSlow(now) || q.host.Uplink.IsDelayed(now)
 	isBehind := isSlow && q.followsAnother(r)
 	asksAll := r.hasSetback(now) && !isBehind
@@ -119,8 +120,12 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			continue
 		}
 		v := r.vote(b)
-		isInvolved := asksAll || v.conn != 0 || slices.Contains(chosen, b)
-		if r.agrees(v) || !isInvolved {
+		isOptional := !asksAll && v.conn == 0
+		if r.agrees(v) || isOptional && chosen != nil && !slices.Contains(chosen, b) {
+			continue
+		}
+		if isOptional && lead != 0 && b != lead && q.defers(r, now) {
+			r.isHeld, r.isDeferred = true, true
 			continue
 		}
 		l := q.host.Links.Reach(b, out)
@@ -174,7 +179,7 @@ func (q *Quorums) sendWrite(r *round, v *vote, l *overlay.Link, now time.Duratio
 		size += len(raw)
 	}
 	v.request = l.Upload().Send(writeKey(v.number), size, now)
-	if v.repeats == 0 && (s.writes > 2 || len(s.unsent) > 0) {
+	if v.repeats == 0 && s.hasBacklog() {
 		q.host.Uplink.Reserve(now)
 	}
 	q.host.Carried.report(l, s.log.ID, ops...)

@@ -30,8 +30,10 @@ type round struct {
 	failed   func()
 
 	// Only in a write:
-	batch  []*pendingWrite // of the set
-	isHeld bool            // a request waits for the window of a link that is not silent
+	batch      []*pendingWrite // of the set
+	isHeld     bool            // a request waits for the window of a link that is not silent, or for the lead
+	number     int             // counts the write rounds of its space
+	isDeferred bool            // a beacon has been left out; see quorum_chain.go
 }
 
 // vote holds the last request to one beacon in a round, and its last answer.

@@ -25,6 +25,9 @@ func (q *Quorums) enqueue(p *pendingWrite) bool {
 func (q *Quorums) write(s *space, now time.Duration) {
 	for len(s.unsent) > 0 && s.unsent[0].entry.Strict() && q.host.Limits.Allows(limits.QuorumWritesLimit, s.writes+1) {
 		n, most := 0, min(q.host.Uplink.FrameBytes(now), batchBytes)
+		if q.host.Uplink.HasBeenSlow(now) { // the rounds that wait for the lead's followers must not leave the link idle
+			most = min(2*most, batchBytes)
+		}
 		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= most && s.unsent[n].entry.Strict(); n++ {
 			size += len(s.unsent[n].entry.Op.Bytes)
 		}
@@ -37,7 +40,8 @@ func (q *Quorums) write(s *space, now time.Duration) {
 
 // writeRound returns the round that writes a batch. If it fails, the rest of the batch is queued again.
 func (q *Quorums) writeRound(s *space, batch []*pendingWrite) *round {
-	r := &round{space: s, topic: wire.TopicOps, batch: batch}
+	s.begun++
+	r := &round{space: s, topic: wire.TopicOps, batch: batch, number: s.begun}
 	for _, p := range batch {
 		r.set = append(r.set, p.entry)
 	}

@@ -88,6 +88,7 @@ type space struct {
 	placementState
 	unsent        []*pendingWrite // own operations that are not in a round
 	writes        int             // write rounds in progress
+	begun         int             // write rounds so far
 	pin           step.Addr
 	pinnedAt      time.Duration // when pin was chosen or last had a link
 	nextRetireAt  time.Duration // no other retirement starts before this time
@@ -193,6 +194,7 @@ func (q *Quorums) Answer(l *overlay.Link, f *wire.Answer, now time.Duration) {
 		for i := range r.votes {
 			if v := &r.votes[i]; v.conn == l.Conn && v.number == f.Number && f.Number != 0 {
 				v.record(f, now)
+				q.passOnAnswer(r, v)
 			}
 		}
 	}

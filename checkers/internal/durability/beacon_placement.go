@@ -74,3 +74,33 @@ func (d *Checker) checkRetirements(v sim.View) {
 		}
 	}
 }
+
+// impliedReceipt returns a beacon's receipt for a later operation of the same host, if it has given none for p itself. given is
+// the index of that one, or -1. A beacon evicts nothing, so it vouches for ancestors too. It must really have the operation.
+func (d *Checker) impliedReceipt(p *trackedOp, beacon sim.HostID, given int) (x receipt, ok bool) {
+	if given >= 0 || !p.safe.Has(int(beacon)) || !d.isPlacedOn(p, beacon) {
+		return x, false
+	}
+	for _, later := range d.authored[p.number+1:] {
+		if later.op.Host != p.op.Host || decode.ToKey(later.op.Header.Space) != decode.ToKey(p.op.Header.Space) {
+			continue
+		}
+		for _, r := range slices.Concat(later.receipts, later.holders) {
+			if r.host == beacon && r.to == p.op.Host {
+				return r, true
+			}
+		}
+	}
+	return x, false
+}
+
+// isPlacedOn reports whether a host is a beacon of an operation's space, as its author sees it.
+func (d *Checker) isPlacedOn(p *trackedOp, h sim.HostID) bool {
+	space := decode.ToKey(p.op.Header.Space)
+	for _, x := range d.History.PlacementsInForce(p.op.Host, space) {
+		if slices.Contains(x.Beacons, h) {
+			return true
+		}
+	}
+	return d.History.HasUndecidedForce(p.op.Host, space)
+}

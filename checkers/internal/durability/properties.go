@@ -29,7 +29,7 @@ func declareProperties(t *report.Table) properties {
 		receiptOnDisk: t.Safety("receipt-on-disk",
 			"A host gives a receipt only for an operation that a strict commit on its disk covers."),
 		genuineReceipts: t.Safety("genuine-receipts",
-			"An author counts only receipts that other hosts gave it, and each host once."),
+			"An author counts only receipts that other hosts gave it, and each host once. A beacon's receipt covers ancestors too."),
 		receiptQuorum: t.Safety("receipt-quorum",
 			"An author reports an operation as durable only with as many receipts as the space requires."),
 		beaconQuorum: t.Safety("beacon-quorum",

@@ -57,7 +57,10 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 			continue
 		}
 		given := slices.IndexFunc(p.receipts, func(r receipt) bool { return r.host == h && r.to == e.Host })
-		switch {
+		switch implied, isImplied := d.impliedReceipt(p, h, given); {
+		case isImplied:
+			d.props.genuineReceipts.Check()
+			p.holders = append(p.holders, implied)
 		case !d.History.Truth.Host(h).Honest:
 			d.props.genuineReceipts.Skip("receipt of a Byzantine host")
 			p.holders = append(p.holders, receipt{host: h})

@@ -1,0 +1,72 @@
+package replica
+
+import (
+	"slices"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// A backlog crosses a slow uplink little more than once. One beacon, the lead, gets every round. The others of the quorum fetch the
+// operations from it, and are sent only one round in several. A beacon that names an operation has all its ancestors on its disk, so
+// that answer counts for the rounds before it too.
+
+const (
+	chainStride = 6              // rounds, of which the other beacons are sent one
+	chainDelay  = timing.CatchUp // for them to fetch what the lead has stored
+)
+
+// hasBacklog reports whether more writes wait in a space than typing would explain.
+func (s *space) hasBacklog() bool { return s.writes > 2 || len(s.unsent) > 0 }
+
+// leadOf returns the beacon that is sent a space's backlog first, or 0 if all chosen beacons are sent all of it.
+func (q *Quorums) leadOf(s *space, quorum []step.Addr, now time.Duration) step.Addr {
+	if len(quorum) < 2 || !s.hasBacklog() || !q.host.Uplink.HasBeenSlow(now) {
+		return 0
+	}
+	return quorum[0]
+}
+
+// defers reports whether the beacons other than the lead are not sent a write round for now.
+func (q *Quorums) defers(r *round, now time.Duration) bool {
+	i := slices.IndexFunc(r.votes, func(v vote) bool { return v.answered && len(v.named) == len(r.set) })
+	if i < 0 || now < r.votes[i].answeredAt+chainDelay {
+		return true
+	}
+	return r.number%chainStride != 0 && slices.ContainsFunc(q.rounds, r.isImpliedBy)
+}
+
+// isImpliedBy reports whether a beacon that has stored another write round has stored this one. It may lack an ancestor's payloads.
+func (r *round) isImpliedBy(later *round) bool {
+	if later.space != r.space || later.topic != wire.TopicOps || later.number <= r.number {
+		return false
+	}
+	last := later.set[len(later.set)-1]
+	return !slices.ContainsFunc(r.set, func(e *journal.Entry) bool {
+		return len(e.Op.Payloads) > 0 || !r.space.log.Before(e.Index, last.Index)
+	})
+}
+
+// passOnAnswer lets a beacon's answer to a write round count for the earlier rounds that it has not been sent.
+func (q *Quorums) passOnAnswer(later *round, v *vote) {
+	if later.topic != wire.TopicOps {
+		return
+	}
+	if later.gather(); !later.agrees(v) {
+		return
+	}
+	for _, r := range q.rounds {
+		if !r.isDeferred || r.vote(v.beacon).conn != 0 || !r.isImpliedBy(later) {
+			continue
+		}
+		implied := *v
+		implied.named, implied.unknown = map[*journal.Entry]bool{}, nil
+		for _, e := range r.set {
+			implied.named[e] = true
+		}
+		*r.vote(v.beacon) = implied
+	}
+}

@@ -1,0 +1,65 @@
+package replica
+
+import (
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// slowWires carries requests to beacons over one uplink of 64 kbit/s. Each beacon stores what it is sent.
+type slowWires struct {
+	*wires
+	now, free time.Duration
+	bytes     int
+	due       []dueAnswer
+}
+
+type dueAnswer struct {
+	link   *overlay.Link
+	answer *wire.Answer
+	at     time.Duration
+}
+
+func (w *slowWires) Send(l *overlay.Link, _ step.Channel, f wire.Frame, _ *step.Effects) {
+	ask, size := f.(*wire.Ask), 100
+	answer := &wire.Answer{Number: ask.Number}
+	for _, raw := range ask.Ops {
+		o, _ := op.NewStore(1 << 20).Open(raw)
+		answer.IDs = answer.IDs.Add(o.ID)
+		size += len(raw)
+	}
+	w.bytes += size
+	w.free = max(w.free, w.now) + time.Duration(size)*time.Second/8000
+	w.due = append(w.due, dueAnswer{l, answer, w.free + 100*time.Millisecond})
+}
+
+func TestBacklogReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
+	const writes = 1500
+	h, plain, q := client(1)
+	w, durable, written := &slowWires{wires: plain, now: time.Second}, 0, 0
+	for _, l := range h.overlay.Links() {
+		l.Upload().Send(flow.Key{}, 0, 0)
+		l.Upload().Answer(flow.Key{}, 100*time.Millisecond)
+	}
+	q.host.Links, q.host.Uplink = w, h.overlay.Uplink()
+	q.host.Durable = func(uint64, op.ID) { durable++ }
+	for range writes {
+		e := h.write()
+		written += len(e.Op.Bytes)
+		q.enqueue(&pendingWrite{entry: e})
+	}
+	for ; durable < writes && w.now < 10*time.Minute; w.now += 50 * time.Millisecond {
+		for ; len(w.due) > 0 && w.due[0].at <= w.now; w.due = w.due[1:] {
+			q.Answer(w.due[0].link, w.due[0].answer, w.now)
+		}
+		q.Advance(w.now, &h.out)
+	}
+	if copies := float64(w.bytes) / float64(written); durable != writes || copies > 1.6 {
+		t.Errorf("%d of %d writes became durable after %v, with %.2f copies", durable, writes, w.now, copies)
+	}
+}

@@ -1,5 +1,4 @@
-# A phone has 64 kbit/s each way, and relayed offers take over a third of its downlink. Its backlog is not delivered in time
-# (convergence/equal-final-sets).
+# The offers of peers that keep dialling a phone would fill its downlink of 64 kbit/s, unless it leaves the signaling services.
 lgos-sim-plan: 1
 seed: 2742546518979315
 nodes: 11

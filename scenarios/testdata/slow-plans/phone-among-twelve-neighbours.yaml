@@ -1,5 +1,4 @@
-# A phone with an uplink of 64 kbit/s has twelve GossipSub neighbours, and its backlog is not delivered in time
-# (convergence/equal-final-sets). Copies and sketches for all of them use up the link, and its connections time out.
+# A phone with an uplink of 64 kbit/s has twelve neighbours, whose upkeep would take half of it. Its backlog goes to beacons.
 lgos-sim-plan: 1
 seed: 2988795834750309
 nodes: 21

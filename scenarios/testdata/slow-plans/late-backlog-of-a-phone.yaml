@@ -1,4 +1,4 @@
-# A phone's backlog misses its deadline (delivery/timely-delivery).
+# Two phones relay a burst to their meshes before they have measured their uplinks of 64 kbit/s. Only the shared window limits it.
 lgos-sim-plan: 1
 seed: 4252933911734550
 nodes: 22

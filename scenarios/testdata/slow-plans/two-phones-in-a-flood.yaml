@@ -1,5 +1,4 @@
-# Two phones with downlinks of 64 kbit/s must fetch each other's backlog, and miss the deadline (delivery/timely-delivery).
-# Flooded copies fill the downlinks, and connections time out while their data still waits there.
+# Two phones with downlinks of 64 kbit/s must fetch each other's backlog, although all their neighbours flood it.
 lgos-sim-plan: 1
 seed: 2085724562900145
 nodes: 11

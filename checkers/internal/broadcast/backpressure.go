@@ -16,9 +16,10 @@ import (
 // backpressure tracks the send credit of links, and the order in which operations that waited for it are sent (VM-6;
 // I16).
 type backpressure struct {
-	senders   []sender                       // by host
-	waits     [numPriorities][]delays.Sample // of operations that were held back
-	overtaken int                            // operations sent after a more urgent one that became ready later
+	senders       []sender                       // by host
+	waits         [numPriorities][]delays.Sample // of operations that were held back
+	sendHistories []sendHistory                  // by host
+	overtaken     int                            // operations sent after a more urgent one that became ready later
 
 	dueStep sim.Key
 	due     []dueBroadcast // those that a host may forward in dueStep

@@ -83,6 +83,7 @@ func NewConservation(history *model.History) *Conservation {
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	c.senders = make([]sender, len(history.Truth.Hosts)+1)
+	c.sendHistories = make([]sendHistory, len(history.Truth.Hosts)+1)
 	for range history.Spaces {
 		c.overlays = append(c.overlays, &overlay{views: map[sim.HostID][]linkEnd{}})
 	}
@@ -359,7 +360,9 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 			f.Number(0)
 		}
 	}
-	c.senders[e.Host].spend(l, c.History.Conns.Frames.WireBytes(out))
+	bytes := c.History.Conns.Frames.WireBytes(out)
+	c.senders[e.Host].spend(l, bytes)
+	c.countSent(e, bytes)
 	if l.spent >= step.SendCredit {
 		c.blockDue(e, l)
 	}

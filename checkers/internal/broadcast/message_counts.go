@@ -108,7 +108,7 @@ func (c *Conservation) followsStalls(b *broadcast) bool {
 		if h == b.op.Host || b.heldBy.Has(int(h)) {
 			since -= c.History.Truth.Node.LongestSilence
 		}
-		if b.heldBy.Has(int(h)) && c.History.Conns.Stalls.HasDistantPeer(h) {
+		if stalls := c.History.Conns.Stalls; b.heldBy.Has(int(h)) && (stalls.HasDistantPeer(h) || stalls.HadLaggingPeer(h, b.began, b.last)) {
 			return true
 		}
 		if b.reached.Has(int(h)) && c.History.Conns.Stalls.SeemedSlow(h, since, b.last) {
@@ -139,6 +139,10 @@ func (c *Conservation) checkFlood(b *broadcast) {
 	want := 2*b.tree.links - (b.alive - 1)
 	if b.buffered && b.payloads < want && b.hosts == b.alive {
 		c.props.floodCost.Skip("it waited in a buffer, where a host may have got it from several peers")
+		return
+	}
+	if b.payloads < want && b.hosts == b.alive && c.mayHaveWaited(b) {
+		c.props.floodCost.Skip("it waited for a sender's window, until a peer's own copy had arrived")
 		return
 	}
 	deviates := b.payloads != want || b.hosts != b.alive

@@ -96,13 +96,7 @@ func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
 	const longStall = 500 * time.Millisecond
 	stalledLinks := 0
 	for _, peer := range s.Peers(h) {
-		var longest time.Duration
-		f := s.flows[h][peer]
-		for _, p := range slices.Concat(s.Between(h, peer, to), f.delays, f.back.delays) {
-			if p.Begin <= to && p.End >= from {
-				longest = max(longest, p.End-p.Begin)
-			}
-		}
+		longest := s.longestStall(h, peer, from, to)
 		if longest > 0 {
 			stalledLinks++
 		}
@@ -111,4 +105,22 @@ func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
 		}
 	}
 	return false
+}
+
+// HadLaggingPeer reports whether a peer of a host has been so late that the host may still send it only announcements. A node
+// remembers that for twice its longest wait, since an idle link does not show whether the peer has caught up.
+func (s *Stalls) HadLaggingPeer(h sim.HostID, from, to time.Duration) bool {
+	const lag = time.Second
+	since := from - 2*s.truth.Node.LongestWait
+	return slices.ContainsFunc(s.Peers(h), func(peer sim.HostID) bool { return s.longestStall(h, peer, since, to) >= lag })
+}
+
+func (s *Stalls) longestStall(h, peer sim.HostID, from, to time.Duration) (longest time.Duration) {
+	f := s.flows[h][peer]
+	for _, p := range slices.Concat(s.Between(h, peer, to), f.delays, f.back.delays) {
+		if p.Begin <= to && p.End >= from {
+			longest = max(longest, p.End-p.Begin)
+		}
+	}
+	return longest
 }

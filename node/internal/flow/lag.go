@@ -3,6 +3,8 @@ package flow
 import (
 	"slices"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 )
 
 // A peer with a slow downlink gets pushes from all its neighbours, and one that is cut off gets them when it returns. Each neighbour
@@ -14,7 +16,7 @@ const (
 	steadyPeriod = 5 * time.Second         // even the slowest link carries lagBytes from each neighbour in this time
 	longestQuiet = 8 * time.Second
 	longLag      = 3 * time.Second // one answer that is so late stops the pushes until the next
-	lagMemory    = time.Minute
+	lagMemory    = 2 * timing.LongestWait
 )
 
 // lag follows how far a peer is behind with the bytes that were pushed to it.

@@ -21,7 +21,8 @@ type sharedWindow struct {
 	covered         int64         // the value of sent at the last request
 	requestedAt     time.Duration // when the oldest request after confirmed was sent, roughly; 0 if there is none
 
-	size     int           // 0 until an answer has changed it
+	size     int // 0 stands for initialWindow
+	shrunkAt time.Duration
 	least    time.Duration // the fastest answer
 	latePeer step.Addr     // whose answer was the last, if that was late
 }
@@ -42,10 +43,13 @@ func (w *sharedWindow) limit() int {
 
 func (w *sharedWindow) room() int { return w.limit() - int(min(w.sent-w.confirmed, maxWindow)) }
 
-// add takes sent bytes. It forgets the earlier ones if even the slowest link has carried them by now.
+// add takes sent bytes. It forgets the earlier ones if even the slowest link has carried them by now, and an old reason to shrink.
 func (w *sharedWindow) add(bytes int, now time.Duration) {
 	if w.requestedAt == 0 && now >= w.since+transferTime(int(w.sent-w.confirmed), 2*MinRate) {
 		w.confirmed, w.covered, w.since = w.sent, w.sent, now
+	}
+	if w.size < initialWindow && now >= w.shrunkAt+lagMemory {
+		w.size = 0
 	}
 	w.sent += int64(bytes)
 }
@@ -81,7 +85,8 @@ func (w *sharedWindow) confirm(r *Request, x answer) {
 		w.size, w.latePeer = max(w.limit(), fitting), 0
 	case r.key.Kind == Receipt: // it may have waited for the operation's parents
 	case w.latePeer != 0 && w.latePeer != r.path.peer:
-		w.size, w.latePeer = max(fitting, leastSharedWindow), r.path.peer
+		w.size, w.shrunkAt = max(fitting, leastSharedWindow), x.at
+		w.latePeer = r.path.peer
 	default:
 		w.latePeer = r.path.peer
 	}

@@ -107,8 +107,8 @@ func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
 	return false
 }
 
-// HadLaggingPeer reports whether a peer of a host has been so late that the host may still send it only announcements. A node
-// remembers that for twice its longest wait, since an idle link does not show whether the peer has caught up.
+// HadLaggingPeer reports whether a peer of a host has been so late that the host may still act on that. A node remembers it for
+// twice its longest wait, since an idle link does not show whether the peer has caught up.
 func (s *Stalls) HadLaggingPeer(h sim.HostID, from, to time.Duration) bool {
 	const lag = time.Second
 	since := from - 2*s.truth.Node.LongestWait

@@ -33,7 +33,7 @@ func declareProperties(t *report.Table) properties {
 		registration: t.Liveness("registration",
 			"Once faults have ended, every node keeps renewing its registration with each honest service."),
 		redialBackoff: t.Conformance("redial-backoff",
-			"A node redials a lost service after half to all of a back-off that doubles with each failure. It may leave for longer while its link is saturated."),
+			"A node redials a lost service after half to all of a back-off that doubles with each failure. It may leave for longer if its peers have been answering late."),
 		peersKeptAtLimit: t.Conformance("peers-kept-at-limit",
 			"A node keeps a peer in its passive view if a dial fails because its own browser can open no more connections."),
 		clientLease: t.Conformance("client-lease",

@@ -43,7 +43,7 @@ type signaler struct {
 	last    decode.Signal // the signal in the packet that it is handling
 	from    sim.HostID    // the sender of that packet
 
-	pausedUntil time.Duration // when it returns to the services that it has left for the sake of a saturated link
+	pausedUntil time.Duration // when it returns to the services that it has left because its peers were late
 
 	negotiates bool             // it has asked its browser for an offer, as from release 4 on
 	described  sim.Key          // the last step in which its browser reported a description
@@ -277,7 +277,7 @@ func (s *Checker) onDisconnect(e *sim.Event, h *signaler, conn *model.Conn) {
 	h.recordEnd(e, peer)
 	if l := s.redialState(h, peer); l != nil {
 		l.lost, l.wait = at, min(max(2*l.wait, f.RedialMin), f.RedialMax)
-		if e.Kind == sim.OnClose && s.conns.Stalls.WasSaturated(e.Host, at-s.truth.Node.LongestWait) { // it takes no calls for a while
+		if e.Kind == sim.OnClose && s.conns.Stalls.HadLaggingPeer(e.Host, at, at) { // it takes no calls for a while
 			l.wait = s.truth.Node.LongestWait
 			h.pausedUntil = at + l.wait
 		}
@@ -312,7 +312,7 @@ func (s *Checker) checkRegistrations(end sim.End) {
 			case !end.View.Up(service) || !end.View.Up(h):
 				s.props.registration.Skip("host down")
 			case s.hosts[h].pausedUntil > 0 && end.At < s.hosts[h].pausedUntil+s.truth.Node.LongestWait:
-				s.props.registration.Skip("link saturated")
+				s.props.registration.Skip("it has left the services for a while")
 			default:
 				s.props.registration.Check()
 				if c := s.hosts[service].clients[h]; c == nil || end.At > c.heard+quiet {

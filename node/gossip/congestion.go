@@ -16,7 +16,7 @@ const burstBytes = 8 << 10
 // isCongested reports whether the uplink has no room for further copies.
 func (b *Broadcast) isCongested() bool {
 	uplink := b.overlay.Uplink()
-	return uplink.IsCongested(b.now) || uplink.HasLongQueue(b.now)
+	return uplink.IsCongested(b.now) || uplink.IsNarrow() && uplink.HasLongQueue(b.now)
 }
 
 // holdsBack reports whether a peer's next copy must wait, for the uplink or for the peer. It may get it elsewhere meanwhile.

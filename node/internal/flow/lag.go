@@ -16,6 +16,7 @@ const (
 	steadyPeriod = 5 * time.Second         // even the slowest link carries lagBytes from each neighbour in this time
 	longestQuiet = 8 * time.Second
 	longLag      = 3 * time.Second // one answer that is so late stops the pushes until the next
+	narrowRate   = 2 * MinRate     // of the slowest link
 	lagMemory    = 2 * timing.LongestWait
 )
 
@@ -60,6 +61,7 @@ func (l *lag) unconfirmed(now time.Duration) int { return int(l.pushedEnd-l.conf
 // confirm takes an answer. One late probe may have met an outage, but two in a row show a standing queue.
 func (l *lag) confirm(r *Request, excess, now time.Duration) {
 	l.confirmed = r.pushedEnd
+	isNarrow := excess >= transferTime(r.ahead, narrowRate) // a large frame is late on any new or lossy connection
 	switch {
 	case excess < lagDelay:
 		l.lateAt, l.quietUntil = 0, 0
@@ -67,12 +69,14 @@ func (l *lag) confirm(r *Request, excess, now time.Duration) {
 	case r.key.Kind != Probe:
 	case l.lateAt == 0:
 		l.lateAt = now
-		if excess >= longLag {
+		if excess >= longLag && isNarrow {
 			l.quietUntil = now + min(excess, longestQuiet)
 		}
 	case r.sentAt >= l.lateAt:
 		l.quietUntil = now + min(2*excess, longestQuiet)
-		l.laggedUntil = now + lagMemory
+		if isNarrow {
+			l.laggedUntil = now + lagMemory
+		}
 		l.keepsUp = false
 	}
 }
@@ -80,7 +84,7 @@ func (l *lag) confirm(r *Request, excess, now time.Duration) {
 // IsLate reports whether a probe is waiting in a queue, or the last ones have.
 func (p *Path) IsLate(now time.Duration) bool {
 	i := slices.IndexFunc(p.pending, func(r Request) bool { return r.key.Kind == Probe })
-	return now < p.quietUntil || i >= 0 && now >= p.pending[i].sentAt+p.leastDelay+lagDelay
+	return now < p.quietUntil || i >= 0 && now >= p.pending[i].sentAt+p.leastDelay+p.rampTime(&p.pending[i])+lagDelay
 }
 
 // IsLagging reports whether the peer is so far behind that it should be pushed nothing more.

@@ -114,7 +114,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	if isFirst || delay < p.leastDelay {
 		p.leastDelay = delay
 	}
-	p.confirm(&r, delay-p.leastDelay, now)
+	p.confirm(&r, delay-p.leastDelay-p.rampTime(&r), now)
 	p.compareWithOthers(delay, isFirst, now)
 	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
 	least := p.leastDelay
@@ -122,8 +122,18 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 		least = min(least, max(promptDelay, p.access.leastDelay()))
 	}
 	p.fitWindow(r.ahead, delay, least)
-	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: delay - least, isFirst: isFirst})
+	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: max(delay-least-p.rampTime(&r), 0), isFirst: isFirst})
 	return true
+}
+
+// rampTime returns the further round trips that the pushes before a probe take on a free link. A connection sends only its congestion
+// window in each.
+func (p *Path) rampTime(r *Request) time.Duration {
+	const usualWindow, mostTrips = 12 << 10, 6
+	if r.key.Kind != Probe || r.ahead < 2*usualWindow {
+		return 0
+	}
+	return min(p.leastDelay, promptDelay) * time.Duration(min(r.ahead/usualWindow, mostTrips))
 }
 
 // compareWithOthers judges a delay by the fastest answer of all peers. A path's own may include a queue that stood from its start.

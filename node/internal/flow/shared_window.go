@@ -98,11 +98,11 @@ func (a *Access) SharedRoom() int { return a.window.room() }
 // IsNarrow reports whether the link has lately carried no more than the first window.
 func (a *Access) IsNarrow() bool { return a.window.limit() <= initialWindow }
 
-// isJammed reports whether the shared window has been blocked for long, although peers are heard.
+// isJammed reports whether a narrow shared window has been blocked for long, although peers are heard.
 func (a *Access) isJammed(now time.Duration) bool {
 	since := max(a.window.requestedAt, a.hearing.since)
 	isLong := now >= since+a.window.least+queueTarget && now < since+timing.LongestWait
-	return isLong && a.IsBlocked(now) && now < a.hearing.at+queueTarget
+	return isLong && a.IsNarrow() && a.IsBlocked(now) && now < a.hearing.at+queueTarget
 }
 
 // IsBlocked reports whether the shared window is full, and an answer should have come by now.

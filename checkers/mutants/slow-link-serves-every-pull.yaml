@@ -14,7 +14,7 @@ also:
     replace: "p.link == nil"
   - file: node/gossip/reconcile_schedule.go
     find: "return pulls >= most"
-    replace: "return pulls < 0"
+    replace: "return pulls < -most"
   - file: node/gossip/reconcile_pull.go
     find: "return min(x.wait.Deadline(), x.since+maxSyncDuration)"
     replace: "return x.since + syncTimeout"

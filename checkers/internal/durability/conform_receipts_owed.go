@@ -84,7 +84,7 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 
 // noteRequests returns the tracked operations for which a packet between honest hosts requests receipts, and records
 // the requests of any sender.
-func (d *Checker) noteRequests(e *sim.Event) (requested []*trackedOp) {
+func (d *Checker) noteRequests(e *sim.Event) []*trackedOp {
 	in := e.Input.(*step.Packet)
 	if in.Channel != step.Reliable || decode.FrameKind(in.Bytes) != decode.PushFrame || !d.History.Truth.Host(e.Host).Honest {
 		return nil
@@ -94,6 +94,7 @@ func (d *Checker) noteRequests(e *sim.Event) (requested []*trackedOp) {
 	if !receipt {
 		return nil
 	}
+	var requested []*trackedOp // the loop moves it to the heap, so it is declared after the returns that most packets take
 	for raw := range ops {
 		p := d.opInValue(raw)
 		if p == nil {

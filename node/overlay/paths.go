@@ -105,8 +105,10 @@ func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
 
 // sendNeighbour sends any neighbour request. Each counts as a probe, since an answer does not say to which it belongs.
 func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
-	r := l.Upload().Send(probeKey(f.Space), 0, o.now)
-	l.paths.probe = &r
+	if l.paths.probe == nil {
+		l.paths.probe = new(flow.Request)
+	}
+	*l.paths.probe = l.Upload().Send(probeKey(f.Space), 0, o.now)
 	o.Send(l, step.Reliable, f, out)
 }
 

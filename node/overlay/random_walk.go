@@ -34,7 +34,8 @@ func (v *view) onForwardJoin(from *Link, f *wire.ForwardJoin, out *step.Effects)
 	p, ttl := cmp.Or(f.Peer, from.Peer), min(f.TTL, vacancyWalk)
 	next := v.nextHop(from.Peer, p)
 	far := ttl < vacancyWalk-1 // a neighbour's neighbour would form a triangle
-	if f.Vacancy && far && len(v.active)+len(v.requests) < v.maxActive && !v.dialsRarely() && v.request(p, neighbourRequest{}, out) {
+	seeksNeighbour := len(v.active)+len(v.requests) < v.maxActive && !v.dialsRarely()
+	if f.Vacancy && far && seeksNeighbour && v.request(p, neighbourRequest{}, out) {
 		return
 	}
 	if ttl == 0 || next == nil {

@@ -30,7 +30,7 @@ func (q *Quorums) leadOf(s *space, quorum []step.Addr, now time.Duration) step.A
 	return quorum[0]
 }
 
-// defers reports whether the beacons other than the lead are not sent a write round for now.
+// defers reports whether a write round is held back from the beacons other than the lead.
 func (q *Quorums) defers(r *round, now time.Duration) bool {
 	i := slices.IndexFunc(r.votes, func(v vote) bool { return v.answered && len(v.named) == len(r.set) })
 	if i < 0 || now < r.votes[i].answeredAt+chainDelay {

@@ -136,7 +136,8 @@ func (p *Path) rampTime(r *Request) time.Duration {
 	return min(p.leastDelay, promptDelay) * time.Duration(min(r.ahead/usualWindow, mostTrips))
 }
 
-// compareWithOthers judges a delay by the fastest answer of all peers. A path's own may include a queue that stood from its start.
+// compareWithOthers compares a delay with the fastest answer of all peers. The path's own fastest may include a queue that
+// was there from its start.
 func (p *Path) compareWithOthers(delay time.Duration, isFirst bool, now time.Duration) {
 	least := p.access.window.least
 	switch {

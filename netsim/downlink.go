@@ -51,6 +51,11 @@ func (n *Network) ArriveSince(began, now time.Duration, h HostID, size int) time
 		}
 		n.serialise(u, now, int64(segmentsOf(size)+1)/2*n.header, u.rate)
 	}
+	return n.ArriveUnacknowledged(began, now, h, size)
+}
+
+// ArriveUnacknowledged is ArriveSince for a message whose connection the receiver no longer has. It takes only the downlink.
+func (n *Network) ArriveUnacknowledged(began, now time.Duration, h HostID, size int) time.Duration {
 	if n.burstyDownlinks {
 		return n.arriveFromSavedTime(now, h, size)
 	}

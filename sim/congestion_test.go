@@ -199,6 +199,32 @@ func TestConnectionsShareLinks(t *testing.T) {
 }
 
 // A slow link to one peer does not hold up another peer.
+// refuser closes a connection at its first message.
+type refuser struct{}
+
+func (refuser) Inspect(string) []byte { return nil }
+
+func (refuser) Step(_ step.Now, in step.Input, out *step.Effects) {
+	if p, ok := in.(*step.Packet); ok {
+		out.Close(p.Conn)
+	}
+}
+
+func TestClosedConnectionAcknowledgesNothing(t *testing.T) {
+	busyUntil := func(receiver Process) time.Duration {
+		net := bulkNetwork(t, netsim.Config{Down: 1e6})
+		if err := net.SetRates(2, 64e3, 0); err != nil {
+			t.Fatal(err)
+		}
+		sender := &bulkSender{peers: []HostID{2}, channel: step.Reliable, sizes: slices.Repeat([]int{1}, 4000)}
+		carryOut(t, bulkConfig(net, sender, receiver))
+		return net.PathFree(2, 1)
+	}
+	if open, closed := busyUntil(&bulkReceiver{}), busyUntil(refuser{}); open < 30*time.Second || closed > 3*time.Second {
+		t.Errorf("acknowledgements fill the uplink until %v, and until %v if the receiver closes the connection", open, closed)
+	}
+}
+
 func TestPairLimit(t *testing.T) {
 	net := bulkNetwork(t, netsim.Config{Hosts: 3, Up: 8e7})
 	if err := net.LimitPairs(netsim.Hosts(1), netsim.Hosts(2), 1e6); err != nil {

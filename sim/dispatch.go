@@ -143,7 +143,7 @@ func (w *World) arrive(e *entry) {
 	id := HostID(e.to)
 	h := &w.hosts[id]
 	if w.downlinks && e.kind&pastDownlink == 0 {
-		at := w.passDownlink(id, w.payloads.of(e))
+		at := w.passDownlink(id, h, e)
 		if at > w.now {
 			e.at, e.kind = int64(at), e.kind|pastDownlink
 			w.queue.push(e)
@@ -211,11 +211,16 @@ func (w *World) arrive(e *entry) {
 }
 
 // passDownlink queues a message on a host's downlink, and returns when it has passed.
-func (w *World) passDownlink(id HostID, p *payload) time.Duration {
-	if w.congestion != netsim.NoCongestion {
-		return w.net.ArriveSince(cmp.Or(p.began, w.now), w.now, id, len(p.bytes))
+func (w *World) passDownlink(id HostID, h *host, e *entry) time.Duration {
+	p := w.payloads.of(e)
+	switch began := cmp.Or(p.began, w.now); {
+	case w.congestion == netsim.NoCongestion:
+		return w.net.Arrive(w.now, id, netsim.Arrival{At: w.now, Size: int32(len(p.bytes))})
+	case e.kind <= evSegment && h.endpoint(step.Conn(e.arg)) == nil:
+		return w.net.ArriveUnacknowledged(began, w.now, id, len(p.bytes))
+	default:
+		return w.net.ArriveSince(began, w.now, id, len(p.bytes))
 	}
-	return w.net.Arrive(w.now, id, netsim.Arrival{At: w.now, Size: int32(len(p.bytes))})
 }
 
 // endpointTo returns the local endpoint that is connected to the given remote one, or nil.

@@ -9,6 +9,7 @@ const (
 	reservation = 8 * time.Second  // a peer that was turned away comes back within this time
 	turnPause   = 6 * time.Second  // between two chunks, which ends a peer's turn
 	longestTurn = 30 * time.Second // while others wait
+	turnBreak   = 8 * time.Second  // one of those gets a chunk at this interval, or its download would give up
 
 	leastShare = 6      // files always get one part of so many, or their downloads would give up
 	turnRate   = 20_000 // in bytes per second; a faster link serves several peers in time
@@ -21,6 +22,7 @@ type fileShare struct {
 
 	holder              *Path // of the turn; may be nil
 	turnSince, lastSend time.Duration
+	brokenAt            time.Duration // when a chunk last went to another peer during a turn
 }
 
 // Reserve records that operations wait for a slow link. Files then leave it to them for a while.
@@ -45,8 +47,11 @@ func (p *Path) TakeChunk(bytes int, now time.Duration) bool {
 		f.holder, f.turnSince, f.lastSend = p, now, now
 	case f.holder == p:
 		f.lastSend = now
-	case a.IsCongested(now) && a.limit < turnRate:
+	case !a.IsCongested(now) || a.limit >= turnRate:
+	case now < max(f.turnSince, f.brokenAt)+turnBreak:
 		return false
+	default:
+		f.brokenAt = now
 	}
 	if a.hasLimit(now) {
 		f.shareAt = now + leastShare*transferTime(bytes, a.limit)

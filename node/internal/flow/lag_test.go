@@ -80,3 +80,28 @@ func TestFilesKeepAShareOfAReservedLink(t *testing.T) {
 		t.Errorf("files got %.2f of the link, want about a sixth", share)
 	}
 }
+
+func TestWaitingPeerGetsAChunkDuringATurn(t *testing.T) {
+	l := &line{rate: 8_000, roundTrip: 20 * time.Millisecond}
+	paths := l.paths(4)
+	l.transfer(paths, 4<<10, time.Minute)
+	for len(l.due) > 0 {
+		l.answerNext()
+	}
+	var chunks [2]int
+	if !paths[0].TakeChunk(chunk, l.now) {
+		t.Fatal("an idle link takes no chunk")
+	}
+	l.PushBlind(chunk, l.now)
+	for end := l.now + longestTurn - time.Second; l.now < end; l.now += 50 * time.Millisecond {
+		for _, i := range []int{1, 0} { // the older request is first in the outbox
+			if paths[i].TakeChunk(chunk, l.now) {
+				l.PushBlind(chunk, l.now)
+				chunks[i]++
+			}
+		}
+	}
+	if chunks[1] < 2 || chunks[0] < 3*chunks[1] {
+		t.Errorf("the peer that has the turn got %d chunks, and the other %d", chunks[0], chunks[1])
+	}
+}

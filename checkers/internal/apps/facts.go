@@ -27,6 +27,7 @@ type Facts struct {
 	ByzantineEdit map[decode.ElementID]bool // a Byzantine operation created or changed the element
 
 	forbiddenDeletions map[decode.ElementID][]*model.Operation // likewise, those that domain rules forbid
+	movedTo            map[decode.ElementID][]decode.ElementID // the new targets of relations
 
 	attribution
 	CitedOp decode.Key           // the operation on which the current request's precondition was decided, if any
@@ -56,6 +57,7 @@ func NewFacts(h *model.History, shown *Shown) *Facts {
 		TreeMoves:          map[model.PropertyRef][]*model.Operation{},
 		ByzantineEdit:      map[decode.ElementID]bool{},
 		forbiddenDeletions: map[decode.ElementID][]*model.Operation{},
+		movedTo:            map[decode.ElementID][]decode.ElementID{},
 		state:              map[reflect.Type]any{},
 	}
 	for _, id := range decode.SortedKeys(h.Ops) {
@@ -106,6 +108,9 @@ func (f *Facts) index(o *model.Operation) {
 		case model.DeleteElement, model.MoveRelation:
 			if len(o.Changes()) > 1 || !space.AlwaysForbidden(o) { // of several mutations, a replica may not see the forbidden one
 				f.Deletions[target] = append(f.Deletions[target], o)
+				if m.Code == model.MoveRelation && len(m.Parts) == 4 {
+					f.movedTo[target] = append(f.movedTo[target], decode.ReferencedElement(m.Parts[3]))
+				}
 			} else {
 				f.forbiddenDeletions[target] = append(f.forbiddenDeletions[target], o)
 			}
@@ -123,6 +128,21 @@ func (f *Facts) index(o *model.Operation) {
 			}
 		}
 	}
+}
+
+// PossibleWholes returns the vertices of which a vertex may be a part through a type of relation: the target that its creation gave
+// the relation, and those to which that was moved.
+func (f *Facts) PossibleWholes(part decode.ElementID, relationType string) (wholes []decode.ElementID) {
+	creator := f.History.Ops[CreatorOf(part[:])]
+	if creator == nil {
+		return nil
+	}
+	for _, c := range creator.Changes() {
+		if c.Code == model.CreateRelation && c.Name == relationType && c.From == part {
+			wholes = append(append(wholes, c.To), f.movedTo[c.Element]...)
+		}
+	}
+	return wholes
 }
 
 // DeletionsFor returns the deletions and moves of an element that may take effect at the host of a request.

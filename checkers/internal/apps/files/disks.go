@@ -62,7 +62,7 @@ func (e *ending) checkStorage() {
 		switch {
 		case !o.persistent(u.Request):
 			o.becomesDurable.Skip(apps.SkipNotPromised)
-		case e.mayGoWithChannel(u, end.At):
+		case e.mayGoWithWhole(u, end.At):
 			o.copies.Skip("it may have been erased with its channel")
 		case e.isGone(u, end.At, end.At):
 			e.checkRetained(u)

@@ -10,21 +10,26 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// mayGoWithChannel reports whether an attachment may have been erased by a time, because its message's channel or room was deleted.
-func (e *ending) mayGoWithChannel(u *upload, by time.Duration) bool {
-	message := e.History.Ops[apps.CreatorOf(u.elements[len(u.elements)-1][:])]
-	if u.Kind != "add_attachment" || message == nil || !e.History.SpaceByID[u.Space].HasCheckpoints() {
+// mayGoWithWhole reports whether an attachment may have been erased by a time, although the message that its request named is
+// not deleted: with that message's channel or room, or with a message to which it was moved.
+func (e *ending) mayGoWithWhole(u *upload, by time.Duration) bool {
+	if u.Kind != "add_attachment" || !e.History.SpaceByID[u.Space].HasCheckpoints() {
 		return false
 	}
 	mayHaveErased := func(d *model.Operation) bool {
 		return !d.Honest || u.op.MayBeErasedEarly() || e.History.Truth.HasClockFaults() || d.At+e.History.SpaceByID[u.Space].Retention() <= by
 	}
-	if message.Private() && slices.ContainsFunc(e.facts.Deletions[message.Sealed.Epoch.Scope], mayHaveErased) {
-		return true
+	var wholes []apps.ID
+	for _, message := range e.facts.PossibleWholes(u.elements[0], "attached_to") {
+		if !slices.Contains(u.elements, message) {
+			wholes = append(wholes, message)
+		}
+		if creator := e.History.Ops[apps.CreatorOf(message[:])]; creator != nil && creator.Private() {
+			wholes = append(wholes, creator.Sealed.Epoch.Scope)
+		}
+		wholes = append(wholes, e.facts.PossibleWholes(message, "in_channel")...)
 	}
-	return slices.ContainsFunc(message.Changes(), func(c model.Change) bool {
-		return c.Name == "in_channel" && slices.ContainsFunc(e.facts.Deletions[c.To], mayHaveErased)
-	})
+	return slices.ContainsFunc(wholes, func(whole apps.ID) bool { return slices.ContainsFunc(e.facts.Deletions[whole], mayHaveErased) })
 }
 
 // checkErased checks that content has left the disk of each replica that has erased its key.

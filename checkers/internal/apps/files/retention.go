@@ -175,7 +175,7 @@ func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
 // all its deletions were undone well before, and within the retention.
 func (e *ending) isGone(u *upload, from, to time.Duration) bool {
 	if !e.mayBeGone(u, from, to) {
-		return e.mayGoWithChannel(u, to)
+		return e.mayGoWithWhole(u, to)
 	}
 	keepers, _ := e.keepersOf(u)
 	mayDrop := func(h holder) bool { return e.end.View.Up(h.Host) && !e.keeps(h.Host) } // for room, or because it is cut off

@@ -9,24 +9,31 @@ import (
 // maxReusedOps is the longest list of a push's operations whose memory is kept for the next frame.
 const maxReusedOps = 8
 
-// onPacket decodes a neighbour's frame and passes it to its layer. A malformed frame is dropped with a note.
+// onPacket takes a neighbour's packet, which may be a fragment of a frame.
 func (n *Node) onPacket(in *step.Packet) {
 	l := n.overlay.Link(in.Conn)
 	if l == nil || !n.overlay.Heard(l, n.out) {
 		return
 	}
-	frame, ok := n.overlay.Receive(l, in, n.out)
-	if !ok {
-		return
+	if frame, ok := n.overlay.Receive(l, in, n.out); ok {
+		n.onFrame(l, in.Channel, frame)
+		n.overlay.BanIfWasteful(l, n.out)
 	}
+}
+
+// onFrame decodes a frame and passes it to its layer. A malformed frame is dropped with a note.
+func (n *Node) onFrame(l *overlay.Link, channel step.Channel, frame []byte) {
 	// Whatever version the link has, a node has no codec newer than its own.
 	f, err := wire.Decode(min(l.Version, n.cfg.Kernel.Max), frame, &n.frame)
 	if err != nil {
 		n.drop(l, err.Error(), len(frame))
+		if channel == step.Reliable { // the other channel may have corrupted it
+			n.overlay.NoteMalformed(l, len(frame))
+		}
 		return
 	}
 	if h, ok := f.(*wire.Hello); ok {
-		if in.Channel != step.Reliable && n.cfg.Kernel.Max >= wire.V4 { // only the reliable channel is intact (SEC-4)
+		if channel != step.Reliable && n.cfg.Kernel.Max >= wire.V4 { // only the reliable channel is intact (SEC-4)
 			n.drop(l, "a handshake on the unreliable channel", len(frame))
 			return
 		}
@@ -38,7 +45,7 @@ func (n *Node) onPacket(in *step.Packet) {
 	}
 	switch f := f.(type) {
 	case *wire.Push:
-		n.onPush(l, f, in.Channel)
+		n.onPush(l, f, channel)
 		clear(f.Ops) // the list is reused, and would keep a whole catch-up response alive
 		if len(f.Ops) > maxReusedOps {
 			f.Ops = nil

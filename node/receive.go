@@ -10,6 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
+// usefulWaitingBytes is how much of a peer's unrequested operations may wait for their parents before further ones count as waste.
+const usefulWaitingBytes = 96 << 10
+
 // onPush receives the operations that a neighbour pushed, and handles its request for receipts.
 func (n *Node) onPush(l *overlay.Link, f *wire.Push, ch step.Channel) {
 	space := op.SpaceID(f.Space)
@@ -62,11 +65,15 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 		n.reconciler.Responded(l, log.ID, ops, n.now.Mono)
 	}
 	n.cfg.Store.Preload(ops)
+	unwanted := log.UnwantedBytes(peer)
 	for _, b := range ops {
 		for _, e := range n.journal.ReceiveFor(log, peer, b, n.out) {
 			n.apply(e, n.out)
 			admitted = append(admitted, e)
 		}
+	}
+	if added := log.UnwantedBytes(peer) - max(unwanted, usefulWaitingBytes); added > 0 && l != nil {
+		n.overlay.NoteWaste(l, added)
 	}
 	if len(admitted) > 0 {
 		if l != nil && !(isResponse && n.wasPulled(l, log, admitted)) {

@@ -44,6 +44,14 @@ type waiter struct {
 	heapIndex int  // index in the share's heap
 	removed   bool // admitted, refused or evicted
 	stored    bool // read from the disk, and not charged to the share
+	wasWanted bool // it was missing when it arrived
+}
+
+func (w *waiter) unwantedBytes() int {
+	if w.wasWanted {
+		return 0
+	}
+	return w.bytes
 }
 
 // missingOp is a parent that is not admitted, or an evicted operation.
@@ -65,6 +73,8 @@ type share struct {
 	bytes   int
 	evicted int
 	queue   missingOp // sentinel of the ring of operations to request, least recently requested first
+
+	unwantedBytes int // the part of bytes that no waiting operation had named
 }
 
 func newBuffer(lowered *limits.Lowered) buffer {
@@ -73,8 +83,21 @@ func newBuffer(lowered *limits.Lowered) buffer {
 
 func (b *buffer) maxWaiting() int { return b.limits.Of(limits.WaitingOpsLimit) }
 
+// UnwantedBytes returns the size of the operations from a peer that wait for their parents, apart from those that were missing.
+func (l *Log) UnwantedBytes(peer step.Addr) int {
+	i, ok := l.buffer.findShare(peer)
+	if !ok {
+		return 0
+	}
+	return l.buffer.shares[i].unwantedBytes
+}
+
+func (b *buffer) findShare(peer step.Addr) (index int, ok bool) {
+	return slices.BinarySearchFunc(b.shares, peer, func(s *share, p step.Addr) int { return int(int64(s.peer) - int64(p)) })
+}
+
 func (b *buffer) share(peer step.Addr) *share {
-	i, ok := slices.BinarySearchFunc(b.shares, peer, func(s *share, p step.Addr) int { return int(int64(s.peer) - int64(p)) })
+	i, ok := b.findShare(peer)
 	if !ok {
 		s := &share{peer: peer}
 		s.queue.prev, s.queue.next = &s.queue, &s.queue
@@ -89,6 +112,7 @@ func (b *buffer) add(o *op.Operation, missing []op.ID, peer step.Addr, onEvict f
 	s := w.share
 	heap.Push(&s.heap, w)
 	s.bytes += w.bytes
+	s.unwantedBytes += w.unwantedBytes()
 	b.bytes += w.bytes
 	for !b.limits.Allows(limits.WaitingOpsLimit, len(s.heap)) || s.bytes > MaxWaitingBytes {
 		b.evict(s.heap[0], onEvict)
@@ -116,6 +140,7 @@ func (b *buffer) await(o *op.Operation, missing []op.ID, peer step.Addr) *waiter
 	depth := 0
 	if n := b.wanted[o.ID]; n != nil { // no need to request it while it is buffered
 		depth = n.depth + 1
+		w.wasWanted = true
 		b.dequeue(n)
 		b.setEvicted(n, false)
 		b.dropIfUnused(n)
@@ -177,6 +202,7 @@ func (b *buffer) drop(w *waiter) {
 	}
 	heap.Remove(&w.share.heap, w.heapIndex)
 	w.share.bytes -= w.bytes
+	w.share.unwantedBytes -= w.unwantedBytes()
 	b.bytes -= w.bytes
 }
 

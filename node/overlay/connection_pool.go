@@ -99,8 +99,8 @@ func (o *Overlay) LinkTo(p step.Addr) (link *Link) {
 	return link
 }
 
-// linkTo is LinkTo, but dials the peer if necessary. It returns nil if there is no free slot, or if the peer was recently
-// found incompatible.
+// linkTo is LinkTo, but dials the peer if necessary. It returns nil if there is no free slot, or if the node avoids
+// the peer.
 func (o *Overlay) linkTo(p step.Addr, out *step.Effects) *Link {
 	link := o.LinkTo(p)
 	if link == nil {

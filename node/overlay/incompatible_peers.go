@@ -52,10 +52,10 @@ func (o *Overlay) onIncompatible(p step.Addr, theirs *wire.Hello, out *step.Effe
 	o.incompatible = append(o.incompatible, incompatiblePeer{p, delay, o.now + delay})
 }
 
-// avoids reports whether a peer must not be dialled, because it was recently incompatible or is this node itself.
+// avoids reports whether a peer must not be dialled, because it was recently incompatible, is banned, or is this node itself.
 func (o *Overlay) avoids(p step.Addr) bool {
 	i := o.incompatibleIndex(p)
-	return i >= 0 && o.now < o.incompatible[i].until || p == o.cfg.Self && p != 0
+	return i >= 0 && o.now < o.incompatible[i].until || o.isBanned(p) || p == o.cfg.Self && p != 0
 }
 
 func (o *Overlay) incompatibleIndex(p step.Addr) int {

@@ -231,7 +231,7 @@ func (o *Overlay) ConnUp(in *step.ConnUp, now time.Duration, out *step.Effects) 
 // reserved for this node's own dials, so that inbound peers cannot eclipse it, and for spaces with too few links.
 func (o *Overlay) acceptsInbound(p step.Addr) bool {
 	if o.hasMembership() {
-		return len(o.links) < o.cfg.Degree
+		return len(o.links) < o.cfg.Degree && !o.isBanned(p)
 	}
 	inbound, same := 0, 0
 	for _, l := range o.links {

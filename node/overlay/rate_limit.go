@@ -25,11 +25,12 @@ type budget struct {
 	frames, walks, wantBytes bucket
 	signals                  bucket // signals relayed to the peer
 	directBytes              bucket // sent to the peer
+	waste
 }
 
-// fullAt returns the time at which all buckets are full again.
+// fullAt returns the time at which all buckets are full again, and the peer is not banned.
 func (b *budget) fullAt() time.Duration {
-	return time.Duration(max(b.frames, b.walks, b.wantBytes, b.signals, b.directBytes))
+	return time.Duration(max(b.frames, b.walks, b.wantBytes, b.signals, b.directBytes, b.wastedBytes, bucket(b.bannedUntil)))
 }
 
 // budgetOf returns the budget of a peer whose link is coming up, creating one if necessary.

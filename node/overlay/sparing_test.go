@@ -92,3 +92,52 @@ func TestSignalsThatCongestALinkEndItsRegistration(t *testing.T) {
 		}
 	}
 }
+
+// keeps ends the handling of a packet, and reports whether its link stays open.
+func (r *rig) keeps(l *Link) bool {
+	r.BanIfWasteful(l, &r.out)
+	return r.Link(l.Conn) != nil
+}
+
+func TestWastefulPeerIsBannedOnlyOnACongestedLink(t *testing.T) {
+	for _, delay := range []time.Duration{100 * time.Millisecond, 3 * time.Second} {
+		r, isCongested := withTwelveNeighbours(), delay > time.Second
+		for range 3 {
+			r.roundTrip(delay, slices.Clone(r.Neighbours(theSpace)))
+		}
+		wasteful, frugal := r.Neighbours(theSpace)[0], r.Neighbours(theSpace)[1]
+		r.NoteWaste(wasteful, 60_000)
+		r.NoteWaste(frugal, 20_000)
+		if isKept := r.keeps(wasteful); isKept == isCongested || !r.keeps(frugal) {
+			t.Fatalf("with round trips of %v, the wasteful peer is kept: %v", delay, isKept)
+		}
+		r.ConnUp(&step.ConnUp{Conn: 20, Peer: wasteful.Peer}, r.Now(), &r.out)
+		if isBanned := r.Link(20) == nil; isBanned != isCongested || r.avoids(wasteful.Peer) != isCongested {
+			t.Errorf("with round trips of %v, the wasteful peer is banned: %v", delay, isBanned)
+		}
+		r.At(r.Now() + banPeriod)
+		if r.avoids(wasteful.Peer) {
+			t.Error("the ban does not end")
+		}
+	}
+}
+
+func TestMalformedFramesAndALateProbeEndALink(t *testing.T) {
+	r := withTwelveNeighbours()
+	flooder, other := r.Link(1), r.Link(2)
+	for range 1000 {
+		r.NoteMalformed(flooder, 2)
+	}
+	r.Probe(other, &r.out)
+	r.NoteMalformed(flooder, 2)
+	if !r.keeps(flooder) {
+		t.Fatal("the link is closed although no answer is late")
+	}
+	r.At(r.Now() + 2*time.Second)
+	for range 100 {
+		r.NoteMalformed(flooder, 2)
+	}
+	if r.keeps(flooder) {
+		t.Error("the link stays open while a probe is late")
+	}
+}

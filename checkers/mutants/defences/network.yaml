@@ -94,6 +94,16 @@
   mutants: [pool-frame-flood-tolerated]
   test: TestSideLinks
 
+- defence: A peer that fills a slow link with malformed frames is disconnected, and refused for a while.
+  file: node/overlay/wasteful_peers.go
+  untested: No built-in scenario floods a slow link. The plan flooder-fills-a-slow-uplink does.
+  test: TestMalformedFramesAndALateProbeEndALink
+
+- defence: So is one that fills it with operations that lack their parents.
+  file: node/overlay/wasteful_peers.go
+  untested: No built-in scenario floods a slow link. The plan hoarder-fills-a-slow-downlink does.
+  test: TestWastefulPeerIsBannedOnlyOnACongestedLink
+
 - defence: An unused link is closed after a timeout.
   file: node/overlay/connection_pool.go
   untested: Redundant as a defence with the cap on links; an idle link below the cap breaks no promise.

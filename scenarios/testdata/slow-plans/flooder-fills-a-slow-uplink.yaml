@@ -1,12 +1,13 @@
-# A Byzantine neighbour sends a phone a thousand tiny frames a second, which is within the limit of the node. Their acknowledgements
-# fill its uplink of 128 kbit/s for two minutes (delivery/timely-delivery).
+# A Byzantine neighbour sends a phone a thousand malformed frames a second, which is within the rate limit. The phone must
+# disconnect it, or the acknowledgements fill its uplink for two minutes (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 1901805599515286
 nodes: 11
+hosts: 1-9
 device: ""
 scenario:
   name: generated
-  about: A randomly generated scenario.
+  about: "Shrunk from a run that failed with delivery/timely-delivery: operation e33be09701d7 (graph.edit), authored at 16.779s by host 5, reached host 7 late (want by 2m16.53256s, got 2m16.650815532s) (and 107 more)"
   nodes: 10
   duration: 20s
   sample: 5s
@@ -60,125 +61,6 @@ scenario:
       all: true
       role: member
       device: laptop
-  work:
-    - kind: collisions
-      groups:
-        - owners
-        - people
-        - travellers
-        - absentees
-      apps:
-        - rights
-        - subscription
-      operations: 82
-      final: 0.5
-    - kind: apps
-      groups:
-        - owners
-        - people
-        - travellers
-        - absentees
-      apps:
-        - chat
-      operations: 47
-      deletes: 0.23
-      trash: 0.24
-      erases: 0.15
-      photos: 0.1
-      tokens: true
-      final: 0.5
-    - kind: typing
-      groups:
-        - owners
-        - people
-        - travellers
-        - absentees
-      edits: 121
-      watch: true
-      boundaries: true
-    - kind: races
-      groups:
-        - owners
-        - people
-        - travellers
-        - absentees
-      operations: 30
-      devices:
-        - devices
-    - kind: apps
-      groups:
-        - owners
-      apps:
-        - invitations
-      operations: 42
-      erases: 0.14
-      final: 0.1
-    - kind: broadcasts
-      groups:
-        - people
-      operations: 95
-      begin: 13.113s
-      every: 47ms
-      bytes: 5263
-  faults:
-    - kind: torn-step
-      share: 0.5
-      begin: 2.471s
-      end: 19.384s
-      restart:
-        least: 50ms
-        most: 626ms
-    - kind: clock-skew
-      groups:
-        - travellers
-      begin: 12.04s
-      end: 15.461s
-      most: 1m0s
-    - kind: full-disk
-      groups:
-        - liars
-        - owners
-      begin: 5s
-      end: 19.879s
-    - kind: offline
-      groups:
-        - absentees
-      begin: 6.418s
-      end: 19.786s
-    - kind: offline
-      groups:
-        - people
-      begin: 6.418s
-      end: 10.926s
-    - kind: tab-crash
-      groups:
-        - owners
-        - people
-      begin: 15.194s
-      end: 17.194s
-      restart:
-        least: 50ms
-        most: 400ms
-    - kind: offline
-      groups:
-        - travellers
-      begin: 13.113s
-      end: 17.63s
-    - kind: tab-crash
-      groups:
-        - people
-      begin: 11.86s
-      end: 20s
-      times: 2
-      restart:
-        least: 50ms
-        most: 400ms
-    - kind: full-disk
-      groups:
-        - owners
-      begin: 13.733s
-      end: 20s
-      lasting: true
   node:
     kernel: 6
     fanout: 2
@@ -193,58 +75,21 @@ scenario:
       compaction_threshold: 4
   durable: 1e-12
   waive:
-    - checker: compatibility
-      why: a generated scenario need not give it anything to check
-    - checker: policy
-      why: a generated scenario need not give it anything to check
-    - checker: agreement
-      why: a generated scenario need not give it anything to check
-    - checker: no-framing
-      why: a generated scenario need not give it anything to check
-    - checker: evidence
-      why: a generated scenario need not give it anything to check
-    - checker: confidentiality
-      why: a generated scenario need not give it anything to check
     - checker: compute
-      why: a generated scenario need not give it anything to check
+      why: shrunk to what makes delivery fail
+    - checker: delivery
+      why: shrunk to what makes delivery fail
+    - checker: durability
+      why: shrunk to what makes delivery fail
     - checker: linearizability
-      why: a generated scenario need not give it anything to check
-    - checker: availability
-      why: a generated scenario need not give it anything to check
-    - checker: finality
-      why: a generated scenario need not give it anything to check
+      why: shrunk to what makes delivery fail
     - checker: overlay
-      why: a generated scenario need not give it anything to check
-    - checker: eclipse
-      why: a generated scenario need not give it anything to check
-    - checker: conservation
-      why: a generated scenario need not give it anything to check
-    - checker: reconciliation
-      why: a generated scenario need not give it anything to check
-    - checker: bounds
-      why: a generated scenario need not give it anything to check
-    - checker: signaling
-      why: a generated scenario need not give it anything to check
-    - checker: rollout
-      why: a generated scenario need not give it anything to check
-    - checker: agents
-      why: a generated scenario need not give it anything to check
-    - checker: intent
-      why: a generated scenario need not give it anything to check
+      why: shrunk to what makes delivery fail
     - checker: kept
-      why: a generated scenario need not give it anything to check
-    - checker: secret
-      why: a generated scenario need not give it anything to check
+      why: shrunk to what makes delivery fail
     - checker: gone
-      why: a generated scenario need not give it anything to check
-    - checker: migration
-      why: a generated scenario need not give it anything to check
-    - checker: upgrade
-      why: a generated scenario need not give it anything to check
-    - checker: history
-      why: a generated scenario need not give it anything to check
-  tail: 10m0s
-  durable_why: in so small a run, one restart of an author can cost most of the replies
+      why: shrunk to what makes delivery fail
+  durable_why: the plan was shrunk for another failure
   searchable: true
   placements:
     - space: project
@@ -259,7 +104,7 @@ scenario:
       retention: 15s
 plan: |
   calm 20s
-  end 10m20s
+  end 3m19.076s
   sample 5s
   sample 10s
   sample 15s
@@ -299,41 +144,6 @@ plan: |
   sample 3m5s
   sample 3m10s
   sample 3m15s
-  sample 3m20s
-  sample 3m25s
-  sample 3m30s
-  sample 3m35s
-  sample 3m40s
-  sample 3m45s
-  sample 3m50s
-  sample 3m55s
-  sample 4m0s
-  sample 4m5s
-  sample 4m10s
-  sample 4m15s
-  sample 4m20s
-  sample 4m25s
-  sample 4m30s
-  sample 4m35s
-  sample 4m40s
-  sample 4m45s
-  sample 4m50s
-  sample 4m55s
-  sample 5m0s
-  sample 5m5s
-  sample 5m10s
-  sample 5m15s
-  sample 5m20s
-  sample 5m25s
-  sample 5m31.3748s
-  sample 5m36.3748s
-  sample 5m46.3748s
-  sample 6m6.3748s
-  sample 6m46.3748s
-  sample 8m6.3748s
-  script 1 core-probe identity=a41dc796dc7d5e88a8227a7ac93a0a828e93c2079684712e9d2560022c710889 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc attach=true quorum=true
-  script 2 core-probe identity=88b7d63b1ec54426c00c7bd54ca3e43b36f9aaa0c4283f3b9f78f66cff84e408 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc attach=true quorum=true
-  script 4 core-probe identity=3d6f0be5e74f7c7c47d1e11f11110c40428ea2c65c990724d98d4420a4688df5 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc attach=true quorum=true
   script 6 collisions identity=2145c71186d04369f63aa679f4c5fcd44a5fd51b026bdb93b9cc3c54bec80505 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc apps="rights subscription" users="a320b9d07f3f748d62a461b846ef82b4c9b16c4538e130c6d37573d61421da5a 0f875b7506dfb9496d8fd5d33f1e3b59a95a9aae9b5938a4a05656d8eaf86867 1fd32cc6569abe814dc7771eea40a10f1770d2b5c70ad72f6999a061cc1223b1 71e3f5c369a0cdacf0e63f4b9ee08bd4d6759e354fe3f89064b19184ed9fb7a3 db319bdbe1ee6e66ad50c09f93e2f6685c7d154fa161420777909e4e1c331e11 a3b546ea9410bbfcf149fe50e9da59ee9eb7e609778bbc40d4681a308b255b34 b065e749321c2d0cb5b83a87155f862e5504e41eaf8d6827c422e4d93cdfd534 17568de398f2c39232b96662e7a09f02b4e5b890d3fe40966da8fec5dce6e28b" common=1699745881885903553 together="11.766s 12.174s" times="2.176s 2.465s 4.427s 7.97s 9.287s 11.766s 12.174s 17.178s 17.339s" release=6 final=0.5 searchable=yes
   script 1 collisions identity=a41dc796dc7d5e88a8227a7ac93a0a828e93c2079684712e9d2560022c710889 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc apps="rights subscription" users="a320b9d07f3f748d62a461b846ef82b4c9b16c4538e130c6d37573d61421da5a 0f875b7506dfb9496d8fd5d33f1e3b59a95a9aae9b5938a4a05656d8eaf86867 1fd32cc6569abe814dc7771eea40a10f1770d2b5c70ad72f6999a061cc1223b1 71e3f5c369a0cdacf0e63f4b9ee08bd4d6759e354fe3f89064b19184ed9fb7a3 db319bdbe1ee6e66ad50c09f93e2f6685c7d154fa161420777909e4e1c331e11 a3b546ea9410bbfcf149fe50e9da59ee9eb7e609778bbc40d4681a308b255b34 b065e749321c2d0cb5b83a87155f862e5504e41eaf8d6827c422e4d93cdfd534 17568de398f2c39232b96662e7a09f02b4e5b890d3fe40966da8fec5dce6e28b" common=1699745881885903553 together="11.766s 12.174s" times="3.28s 3.681s 5.977s 7.466s 9.832s 11.766s 12.034s 12.174s 13.321s 13.333s 17.752s" release=6 final=0.5 searchable=yes
   script 4 collisions identity=3d6f0be5e74f7c7c47d1e11f11110c40428ea2c65c990724d98d4420a4688df5 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc apps="rights subscription" users="a320b9d07f3f748d62a461b846ef82b4c9b16c4538e130c6d37573d61421da5a 0f875b7506dfb9496d8fd5d33f1e3b59a95a9aae9b5938a4a05656d8eaf86867 1fd32cc6569abe814dc7771eea40a10f1770d2b5c70ad72f6999a061cc1223b1 71e3f5c369a0cdacf0e63f4b9ee08bd4d6759e354fe3f89064b19184ed9fb7a3 db319bdbe1ee6e66ad50c09f93e2f6685c7d154fa161420777909e4e1c331e11 a3b546ea9410bbfcf149fe50e9da59ee9eb7e609778bbc40d4681a308b255b34 b065e749321c2d0cb5b83a87155f862e5504e41eaf8d6827c422e4d93cdfd534 17568de398f2c39232b96662e7a09f02b4e5b890d3fe40966da8fec5dce6e28b" common=1699745881885903553 together="11.766s 12.174s" times="2.607s 4.816s 5.177s 7.668s 8.111s 11.766s 12.174s 13.913s 16.42s 18.738s" release=6 final=0.5 searchable=yes
@@ -366,7 +176,6 @@ plan: |
   script 7 races identity=69c3bddda8bb99defb592269430603ad539c4036973f6945c0aa88cf2452edc5 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc release=6 within=5ms spare=16s peers="8 2 6 1 4 5 9" devices=10 times="4.461s 7.546s 19.122s" searchable=yes
   script 8 races identity=d785e56976437d32daf0302302e32ea2c189b64df48c89ded7eaf0e0f25422f0 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc release=6 within=5ms spare=16s peers="2 6 1 4 5 9 7" devices=10 times="9.419s 14.192s 17.518s 17.959s 19.954s" searchable=yes
   script 2 races identity=88b7d63b1ec54426c00c7bd54ca3e43b36f9aaa0c4283f3b9f78f66cff84e408 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc release=6 within=5ms spare=16s peers="6 1 4 5 9 7 8" devices=10 times="5.791s 7.883s 9.191s 10.251s 11.781s" searchable=yes
-  script 10 races identity=a9d3632ba58ee928571e9d67674ab035286f9dce92879c7f68632b772add6ef9 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc searchable=yes
   script 6 apps identity=2145c71186d04369f63aa679f4c5fcd44a5fd51b026bdb93b9cc3c54bec80505 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc apps=invitations role=owner others="" first=true agents=false byzantine=false canaries=no times="2.042s 2.651s 2.82s 2.88s 2.891s 3.487s 3.589s 3.615s 4.106s 4.484s 4.732s 5.106s 7.651s 7.939s 9.196s 9.915s 9.962s 11.275s 11.735s 11.819s 11.838s 12.296s 12.705s 13.022s 13.213s 13.439s 13.563s 13.671s 14.247s 14.32s 14.853s 16.014s 16.106s 16.281s 16.846s 16.881s 17.574s 17.625s 17.924s 18.5s 19.01s 19.88s" final=0.1 erases=0.14 searchable=yes
   script 1 broadcasts identity=a41dc796dc7d5e88a8227a7ac93a0a828e93c2079684712e9d2560022c710889 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc times="13.16s 13.583s 13.63s 13.912s 13.959s 14.1s 14.147s 14.335s 14.382s 14.476s 14.57s 14.899s 15.134s 15.322s 15.463s 15.651s 15.698s 15.886s 15.933s 16.074s 16.403s 16.591s 16.732s 16.92s 17.343s 17.531s" bytes=5263 searchable=yes
   script 4 broadcasts identity=3d6f0be5e74f7c7c47d1e11f11110c40428ea2c65c990724d98d4420a4688df5 space=8765836178588d69563c13bfcbd59f1f7fabd21946d6aaf48abde9c3e859b9bc times="13.113s 13.254s 13.348s 13.395s 13.442s 13.771s 13.818s 13.865s 14.053s 14.523s 14.711s 14.758s 14.946s 15.087s 15.792s 15.98s 16.262s 16.356s 16.45s 16.873s 17.061s 17.108s 17.202s" bytes=5263 searchable=yes
@@ -376,19 +185,12 @@ plan: |
   fault torn-step 9.576854272s 18.033354272s hosts=3 restart=191.01161ms
   fault torn-step 5.810116983s 14.266616983s hosts=4 restart=518.090186ms
   fault torn-step 10.404246593s 18.860746593s hosts=9 restart=64.03423ms
-  fault torn-step 5.789200375s 14.245700375s hosts=10 restart=398.441594ms
-  fault torn-step 7.459435704s 15.915935704s hosts=11 restart=279.754402ms
-  fault clock-skew 12.04s 15.461s hosts=7 skew=36.29045527s
-  fault clock-skew 12.04s 15.461s hosts=8 skew=-9.877036716s
   fault full-disk 5s 19.879s hosts=3,6
-  fault offline 6.418s 19.786s from=2 to=1-11
-  fault offline 6.418s 10.926s from=1,4-5,9 to=1-11
   fault tab-crash 15.656201574s 15.728107461s hosts=1
   fault tab-crash 15.621066277s 15.699699688s hosts=4
   fault tab-crash 16.074977856s 16.187496257s hosts=5
   fault tab-crash 16.458183196s 16.817390651s hosts=6
   fault tab-crash 16.078364411s 16.198610785s hosts=9
-  fault offline 13.113s 17.63s from=7-8 to=1-11
   fault tab-crash 11.994810777s 12.231822103s hosts=1
   fault tab-crash 16.737139195s 16.892078862s hosts=1
   fault tab-crash 15.051362313s 15.254312369s hosts=4
@@ -398,3 +200,4 @@ plan: |
   fault tab-crash 13.987332265s 14.163943356s hosts=9
   fault tab-crash 18.550683878s 18.71738229s hosts=9
   fault full-disk 13.733s 20s hosts=6 lasting on=6
+# lgos-sim may replace this file unless you edit or rename it. Checksum: 29b9b120f176

@@ -1,5 +1,5 @@
-# A phone at 64 kbit/s has a backlog with operations of 24 kB while its space moves to other beacons. The quorums of both
-# placements cost it several copies, and the backlog does not reach the others in time (convergence/equal-final-sets).
+# A phone at 64 kbit/s has a backlog with operations of 24 kB, in a sealed space whose quorum has three beacons. Each of them
+# is sent a copy, and the backlog does not reach the others in time (convergence/equal-final-sets).
 lgos-sim-plan: 1
 seed: 1621134313405370
 nodes: 13

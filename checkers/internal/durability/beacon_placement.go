@@ -78,7 +78,7 @@ func (d *Checker) checkRetirements(v sim.View) {
 // impliedReceipt returns a beacon's receipt for a later operation of the same host, if it has given none for p itself. given is
 // the index of that one, or -1. A beacon evicts nothing, so it vouches for ancestors too. It must really have the operation.
 func (d *Checker) impliedReceipt(p *trackedOp, beacon sim.HostID, given int) (x receipt, ok bool) {
-	if given >= 0 || !p.safe.Has(int(beacon)) || !d.isPlacedOn(p, beacon) {
+	if given >= 0 || !p.safe.Has(int(beacon)) || !d.wasPlacedOn(p, beacon) {
 		return x, false
 	}
 	for _, later := range d.authored[p.number+1:] {
@@ -94,11 +94,11 @@ func (d *Checker) impliedReceipt(p *trackedOp, beacon sim.HostID, given int) (x 
 	return x, false
 }
 
-// isPlacedOn reports whether a host is a beacon of an operation's space, as its author sees it.
-func (d *Checker) isPlacedOn(p *trackedOp, h sim.HostID) bool {
+// wasPlacedOn reports whether a host has been a beacon of an operation's space. A round may outlast the placement that it began in.
+func (d *Checker) wasPlacedOn(p *trackedOp, h sim.HostID) bool {
 	space := decode.ToKey(p.op.Header.Space)
-	for _, x := range d.History.PlacementsInForce(p.op.Host, space) {
-		if slices.Contains(x.Beacons, h) {
+	for _, x := range slices.Concat(d.History.PlacementsInForce(p.op.Host, space), d.History.PlacementProposals) {
+		if decode.ToKey(x.Op.Header.Space) == space && slices.Contains(x.Beacons, h) {
 			return true
 		}
 	}

@@ -64,6 +64,7 @@ type Compute struct {
 	jobs         map[uint64]*task
 	committing   map[uint64]*task  // by request id: tasks with an operation being committed
 	answered     map[op.ID]bool    // tasks that this device has answered or closed, though the log may not show it yet
+	unread       []*op.Operation   // sealed operations that were given to Said, and not yet with their plaintext
 	taskRequests map[op.ID]uint64  // by task: the client's request id, until the operation is applied
 	openTasks    []*task           // this node's tasks that have no accepted result
 	models       map[string][]byte // by kernel
@@ -100,7 +101,10 @@ func (c *Compute) Boot(device op.Key) { c.device = device }
 // Said takes an operation that this device signed in an earlier boot and that is still waiting for its parents, so that
 // the device does not answer a task, or close its round, twice.
 func (c *Compute) Said(o *op.Operation) {
+	c.unread = slices.DeleteFunc(c.unread, func(sealed *op.Operation) bool { return sealed.ID == o.ID })
 	switch o.Kind {
+	case op.Sealed:
+		c.unread = append(c.unread, o)
 	case op.ComputeResult, op.ComputeReveal:
 		r, _ := op.ResultOf(o.Args)
 		c.answered[r.Task] = true
@@ -108,6 +112,12 @@ func (c *Compute) Said(o *op.Operation) {
 		a, _ := op.ClosingOf(o.Args)
 		c.answered[a.Task] = true
 	}
+}
+
+// mayHaveAnswered reports whether an operation of an earlier boot, which the device cannot read yet, may be its answer to a task.
+func (c *Compute) mayHaveAnswered(t *task) bool {
+	log := t.space.log
+	return slices.ContainsFunc(c.unread, func(o *op.Operation) bool { return log.Waiting(o.ID) && o.Clock > log.Op(t.entry).Clock })
 }
 
 func (c *Compute) spaceOf(l *journal.Log) *spaceState {
@@ -172,6 +182,10 @@ func (c *Compute) Request(l *journal.Log, do string, body []byte, request uint64
 func (c *Compute) Applied(l *journal.Log, e *journal.Entry, out *step.Effects) {
 	o := e.Op
 	switch o.Kind {
+	case op.Sealed:
+		if slices.ContainsFunc(c.unread, func(own *op.Operation) bool { return own.ID == o.ID }) {
+			c.Wake()
+		}
 	case op.ComputeOffer:
 		if a, ok := op.OfferOf(o.Args); ok {
 			p := c.spaceOf(l)

@@ -175,7 +175,7 @@ func (c *Compute) startQueued(out *step.Effects) {
 			room = int(l)
 		}
 		room -= c.cfg.Limits.Running()
-		if !t.space.consent || len(c.jobs) >= room || t.locked() || !c.withinLimits(t) {
+		if !t.space.consent || len(c.jobs) >= room || t.locked() || c.mayHaveAnswered(t) || !c.withinLimits(t) {
 			keep = append(keep, t)
 			continue
 		}

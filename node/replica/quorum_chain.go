@@ -30,10 +30,17 @@ func (q *Quorums) leadOf(s *space, quorum []step.Addr, now time.Duration) step.A
 	return quorum[0]
 }
 
-// defers reports whether a write round is held back from the beacons other than the lead.
-func (q *Quorums) defers(r *round, now time.Duration) bool {
+// defers reports whether a write round is held back from a beacon other than the lead. That needs time to fetch the rounds that it
+// was not sent, if there are any.
+func (q *Quorums) defers(r *round, beacon step.Addr, now time.Duration) bool {
 	i := slices.IndexFunc(r.votes, func(v vote) bool { return v.answered && len(v.named) == len(r.set) })
-	if i < 0 || now < r.votes[i].answeredAt+chainDelay {
+	if i < 0 {
+		return true
+	}
+	isSkipped := func(earlier *round) bool {
+		return earlier.space == r.space && earlier.number < r.number && earlier.isDeferred && earlier.vote(beacon).conn == 0
+	}
+	if now < r.votes[i].answeredAt+chainDelay && slices.ContainsFunc(q.rounds, isSkipped) {
 		return true
 	}
 	return r.number%chainStride != 0 && slices.ContainsFunc(q.rounds, r.isImpliedBy)

@@ -124,7 +124,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 		if r.agrees(v) || isOptional && chosen != nil && !slices.Contains(chosen, b) {
 			continue
 		}
-		if isOptional && lead != 0 && b != lead && q.defers(r, now) {
+		if isOptional && lead != 0 && b != lead && q.defers(r, b, now) {
 			r.isHeld, r.isDeferred = true, true
 			continue
 		}

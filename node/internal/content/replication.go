@@ -231,7 +231,7 @@ func (s *Store) onReceipt(peer step.Addr, it *item) {
 	}
 	if it.Pins&own != 0 && !slices.Contains(it.Holders, peer) {
 		if s.hasSoleRecipient(it) {
-			it.offerAt = s.Host.Now()
+			it.offerAt = s.Host.Now() + s.handOverDelay(it)
 		}
 		it.Holders = addPeer(retain(it.Holders, beacons), peer)
 		it.dirty = true

@@ -13,7 +13,7 @@ import (
 // little more than one copy.
 
 const (
-	maxSharedUpload = 4 * ChunkSize // content up to this size is offered to all at once
+	maxSharedUpload = 4 * ChunkSize // content up to this size is offered to all at once, unless the link is slow
 	idleRounds      = 2             // if the uplink has had no queue in as many rounds, it is not what holds up the first host
 )
 
@@ -29,11 +29,19 @@ type upload struct {
 	isOver   bool
 }
 
-// hasSoleRecipient reports whether an item is offered to one host at a time.
+// hasSoleRecipient reports whether an item is offered to one host at a time. On a slow link that lasts until one has it, since
+// several copies at once would only starve each other.
 func (s *Store) hasSoleRecipient(it *item) bool {
-	isFirstCopy := it.Pins&own != 0 && len(it.Holders) == 0 && !s.Beacon
-	return isFirstCopy && it.Claim.size() > maxSharedUpload && !it.upload.isOver
+	if it.Pins&own == 0 || len(it.Holders) > 0 || s.Beacon {
+		return false
+	}
+	if s.hasSlowLink() {
+		return it.Claim.size() > ChunkSize
+	}
+	return it.Claim.size() > maxSharedUpload && !it.upload.isOver
 }
+
+func (s *Store) hasSlowLink() bool { return s.Host.Uplink().HasBeenSlow(s.Host.Now()) }
 
 // narrow returns those of an item's recipients that get this round's offer. A host that falls silent is replaced by the next.
 func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
@@ -41,24 +49,60 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 		return peers
 	}
 	u, now := &it.upload, s.Host.Now()
-	if u.peer != 0 && s.Host.Uplink().IsReserved(now) { // it is this node that keeps the host waiting
+	switch {
+	case u.peer == 0:
+	case s.keepsWaiting(u.peer):
 		u.wait.Pace(ChunkSize, now)
-	} else if u.peer != 0 {
+	case !s.hasSlowLink():
 		s.watchUplink(it)
 	}
-	if u.peer != 0 && now < u.wait.Deadline() && !u.isOver {
+	if !s.hasSoleRecipient(it) {
+		return peers
+	}
+	if u.peer != 0 && now < u.wait.Deadline() {
 		return []step.Addr{u.peer}
 	}
 	untried := slices.DeleteFunc(slices.Clone(peers), func(peer step.Addr) bool { return slices.Contains(u.tried, peer) })
-	if len(untried) == 0 || u.isOver {
+	if len(untried) == 0 && !s.hasSlowLink() {
 		u.isOver = true
 		return peers
 	}
-	linked := slices.IndexFunc(untried, func(peer step.Addr) bool { return s.Host.LinkVersion(peer, it.log) != 0 })
-	u.peer, u.chunks = untried[max(linked, 0)], 0
+	if len(untried) == 0 {
+		u.tried, untried = nil, peers
+	}
+	u.peer, u.chunks = s.bestRecipient(it, untried), 0
 	u.wait = s.Host.Uplink().Expect(timing.Retry, now)
 	u.tried = addPeer(u.tried, u.peer)
 	return []step.Addr{u.peer}
+}
+
+// bestRecipient returns the first of some peers that has a link. It prefers one that has stored other content of this node, since
+// a host whose disk is full may find that out only after the transfer.
+func (s *Store) bestRecipient(it *item, peers []step.Addr) step.Addr {
+	isLinked := func(peer step.Addr) bool { return s.Host.LinkVersion(peer, it.log) != 0 }
+	isProven := func(peer step.Addr) bool {
+		return isLinked(peer) && slices.ContainsFunc(s.all, func(other *item) bool { return slices.Contains(other.Holders, peer) })
+	}
+	if i := slices.IndexFunc(peers, isProven); i >= 0 && s.hasSlowLink() {
+		return peers[i]
+	}
+	return peers[max(slices.IndexFunc(peers, isLinked), 0)]
+}
+
+// handOverDelay returns how long the offers of content wait after its first receipt. Beacons pass content on by themselves, and
+// that spares a slow link.
+func (s *Store) handOverDelay(it *item) time.Duration {
+	if len(s.beacons(it.log)) > 0 && s.hasSlowLink() {
+		return timing.CatchUp
+	}
+	return 0
+}
+
+// keepsWaiting reports whether it is this node's slow link that holds up a peer, with operations or with the chunks of other content.
+func (s *Store) keepsWaiting(peer step.Addr) bool {
+	uplink, now := s.Host.Uplink(), s.Host.Now()
+	isQueued := func(f outgoing) bool { return f.peer == peer }
+	return uplink.IsReserved(now) || uplink.HasBeenSlow(now) && (uplink.IsCongested(now) || slices.ContainsFunc(s.outbox, isQueued))
 }
 
 // watchUplink ends the offers to a single host if the uplink has room for more. That host may be slow, or trickle on purpose.

@@ -28,6 +28,7 @@ type audit struct {
 	members  []sim.HostID // the honest hosts of the core that replicate the space
 	replicas []sim.HostID // those that run a release with erasure at the end
 	clocks   map[sim.HostID]truth.Clock
+	sets     []*model.OpSet // the operations of the replicas at the end
 
 	void         map[decode.Key]bool // the operations that have no effect at some replica
 	unauthorized map[decode.Key]bool // those of them whose authors lacked the right
@@ -90,6 +91,7 @@ func (a *audit) findInvalidated() {
 		if k.Space != a.space || k.Set == nil || !slices.Contains(a.replicas, k.Host) {
 			continue
 		}
+		a.sets = append(a.sets, k.Set)
 		ids := k.Set.VoidIDs()
 		for op := range slices.Chunk(ids, len(decode.Key{})) {
 			a.void[decode.ToKey(op)] = true
@@ -202,6 +204,9 @@ func (a *audit) decide(t *text) (isDeleted bool, skip string) {
 	if derived != nil && slices.ContainsFunc(t.tokens, func(token *prose.Token) bool { return a.void[token.Op] }) {
 		t.excuse = cmp.Or(t.excuse, a.props.excuses.invalidated) // what was derived from it has effect, and is not deleted
 	}
+	if slices.ContainsFunc(derived, a.isStranded) {
+		t.excuse = cmp.Or(t.excuse, a.props.excuses.notDurable)
+	}
 	a.setDeadline(t, derived, a.listedAt)
 	if t.due == truth.Forever {
 		t.excuse = cmp.Or(t.excuse, a.props.excuses.noEraser)
@@ -214,6 +219,12 @@ func (a *audit) decide(t *text) (isDeleted bool, skip string) {
 		return true, skipNotDue
 	}
 	return true, ""
+}
+
+// isStranded reports whether a user's write never became durable, and no replica can apply it. Its author's disk may still have it.
+func (a *audit) isStranded(o *model.Operation) bool {
+	r := a.history.RequestOf(o)
+	return r != nil && r.DurableAt == 0 && !slices.ContainsFunc(a.sets, func(set *model.OpSet) bool { return set.Has(o.ID) })
 }
 
 // exemption returns why no deletion erases a token, or nil.

@@ -62,14 +62,24 @@ func (s *Stalls) load(l *slowLink, rate float64, bytes int, now time.Duration) {
 	l.saturated = append(l.saturated, truth.Pause{Begin: now, End: until})
 }
 
-func (l *slowLink) wasSaturated(since time.Duration) bool {
-	return len(l.saturated) > 0 && l.saturated[len(l.saturated)-1].End >= since
+func (l *slowLink) wasSaturated(from, to time.Duration) bool {
+	for _, p := range slices.Backward(l.saturated) {
+		if p.Begin <= to {
+			return p.End >= from
+		}
+	}
+	return false
 }
 
 // WasSaturated reports whether a host's slow link has been saturated at or after a time. A node sees only round trips, so it cannot
 // tell in which direction.
 func (s *Stalls) WasSaturated(h sim.HostID, since time.Duration) bool {
-	return s.uplinks[h].wasSaturated(since) || s.downlinks[h].wasSaturated(since)
+	return s.WasSaturatedDuring(h, since, truth.Forever)
+}
+
+// WasSaturatedDuring is WasSaturated for a period that has an end.
+func (s *Stalls) WasSaturatedDuring(h sim.HostID, from, to time.Duration) bool {
+	return s.uplinks[h].wasSaturated(from, to) || s.downlinks[h].wasSaturated(from, to)
 }
 
 // noticedDelay is the least delay of a message that can make an answer seem late.

@@ -256,6 +256,7 @@ func (o *mediaOracle) checkUnshownCaption(c *sentCaption, ofSender, ofReceiver [
 	from, to := c.request.Host, receiver.request.Host
 	ready := max(heard.firstShown, t.UndisturbedSince(from, to, c.at, latest))
 	due := ready + captionDeadline
+	stalls := o.History.Conns.Stalls
 	stays := func(x *player) bool {
 		return x.begun <= ready && (x.ended == 0 || x.ended > due) && !o.crashedDuring(x.request.Host, x.begun, due)
 	}
@@ -268,6 +269,8 @@ func (o *mediaOracle) checkUnshownCaption(c *sentCaption, ofSender, ofReceiver [
 		p.Skip(truth.SkipRetired)
 	case t.UndisturbedSince(from, to, c.at, due) > ready:
 		p.Skip("a fault was in the way")
+	case stalls.WasSaturatedDuring(from, c.at, due), stalls.WasSaturatedDuring(to, c.at, due): // a dial then times out
+		p.Skip("a slow link was saturated")
 	default:
 		p.Check()
 		p.Fail(apps.OnRequest(due, c.request).Missing(due), "host %d never showed caption %d that host %d sent at %v", to, c.seq, from, c.at)

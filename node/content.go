@@ -3,6 +3,7 @@ package node
 import (
 	"crypto/ed25519"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
@@ -57,6 +58,13 @@ func (h contentHost) LinkVersion(peer step.Addr, log *journal.Log) uint8 {
 		if l.Peer == peer && l.Open(log.ID) {
 			return l.Version
 		}
+	}
+	return 0
+}
+
+func (h contentHost) HeardAt(peer step.Addr) time.Duration {
+	if l := h.n.overlay.LinkTo(peer); l != nil {
+		return l.HeardAt()
 	}
 	return 0
 }

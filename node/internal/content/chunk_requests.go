@@ -107,6 +107,16 @@ func (d *download) isAwaited() bool {
 	return slices.ContainsFunc(d.inFlight, func(q chunkRequest) bool { return !q.isOverdue })
 }
 
+// waitsAtHolder reports whether a request of the download is probably queued at a holder that is alive. One with a slow uplink may
+// send a chunk only every 12 s, since its operations go first.
+func (s *Store) waitsAtHolder(d *download) bool {
+	now := s.Host.Now()
+	isQueued := func(q chunkRequest) bool {
+		return !q.from.relayed() && q.IsCarried() && now < s.Host.HeardAt(q.from.Addr)+stallTimeout
+	}
+	return now < d.progressAt+queueTimeout && slices.ContainsFunc(d.inFlight, isQueued)
+}
+
 // demote puts a source that has failed last.
 func (d *download) demote(x *source, now time.Duration) {
 	x.failedAt = now

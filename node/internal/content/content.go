@@ -66,6 +66,8 @@ type Host interface {
 	LinkVersion(step.Addr, *journal.Log) uint8
 	// Download returns the path of the link on which SendDirect would reach a peer, or nil if there is none.
 	Download(step.Addr) *flow.Path
+	// HeardAt returns when the last packet of a peer arrived, or 0 if there is no link to it.
+	HeardAt(step.Addr) time.Duration
 	Uplink() *flow.Access
 	Downlink() *flow.Access
 	// ProbeUplink measures the uplink's queue with the help of the neighbours in a space.

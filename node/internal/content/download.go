@@ -18,6 +18,7 @@ const (
 	widenAfter   = time.Second      // when idle for this long, it probes maxProbed stores, and not maxUsed
 	chunkTimeout = 2 * time.Second  // the least silence before a chunk is overdue. When idle for this long, it seeks, and uses relays
 	stallTimeout = 10 * time.Second // when idle for this long, it fails once every source has had its turn
+	queueTimeout = 25 * time.Second // or for this long, while a request waits at a holder that is heard
 )
 
 // download gets the missing blocks of an item, for clients or in order to keep it for other hosts.
@@ -133,7 +134,7 @@ func (s *Store) advance(d *download) {
 		s.end(d)
 	case it.complete():
 		s.finish(d)
-	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried) && !d.isAwaited():
+	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried) && !d.isAwaited() && !s.waitsAtHolder(d):
 		for _, f := range d.fetches {
 			s.reply(d, f, nil, unavailable())
 		}

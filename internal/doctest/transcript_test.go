@@ -44,8 +44,12 @@ func parseTranscript(b block) ([]command, error) {
 	return commands, nil
 }
 
+// progressLine matches what a run prints only if the machine is slow.
+var progressLine = regexp.MustCompile(`: [\d.]+ of [\d.]+ s virtual · .* real time$`)
+
 // shows reports whether output is what the page shows. An ellipsis matches any text within its line, and a line that is only
-// an ellipsis matches any lines. Blank lines and the width of spaces do not count. A page that shows nothing accepts anything.
+// an ellipsis matches any lines. Blank lines, progress lines and the width of spaces do not count. A page that shows nothing accepts
+// anything.
 func (c command) shows(output string) bool {
 	var pattern, got strings.Builder
 	for _, line := range c.output {
@@ -58,7 +62,7 @@ func (c command) shows(output string) bool {
 		}
 	}
 	for line := range strings.Lines(output) {
-		if line = squeezed(line); line != "" {
+		if line = squeezed(line); line != "" && !progressLine.MatchString(line) {
 			got.WriteString(line + "\n")
 		}
 	}
@@ -88,6 +92,10 @@ func TestTranscript(t *testing.T) {
 		if got := first.shows(output); got != want {
 			t.Errorf("shows(%q) = %v, want %v", output, got, want)
 		}
+	}
+	slow := "  churn@1: 1.0 of 115.2 s virtual · 16 events/s · 0.0229× real time\nfail in 3 s\nend.\n"
+	if !first.shows(slow) {
+		t.Error("a progress line counts as output")
 	}
 	if _, err := parseTranscript(block{text: "output without a command\n"}); err == nil {
 		t.Error("a block without a command was accepted")

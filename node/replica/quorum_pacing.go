@@ -57,8 +57,13 @@ func (r *round) lastAnswerAt() (last time.Duration) {
 // isUnderWay reports whether a write round may still end without repeating anything.
 func (r *round) isUnderWay() bool {
 	return r.isHeld || slices.ContainsFunc(r.votes, func(v vote) bool {
-		return v.number != 0 && v.request.IsCarried() || v.isStale && v.request.IsOpen()
+		return v.number != 0 && v.request.IsCarried() || v.isStale && v.request.IsOpen() || r.differsInPlacements(&v)
 	})
+}
+
+// differsInPlacements reports whether a beacon has stored a write round's operations, but knew other placements than this node does.
+func (r *round) differsInPlacements(v *vote) bool {
+	return v.answered && len(v.named) == len(r.set) && len(v.unknown) == 0 && v.epoch != r.space.epoch
 }
 
 // hasSetback reports whether a beacon is overdue in a write round, or has answered without agreeing.
@@ -128,7 +133,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			r.isHeld, r.isDeferred = true, true
 			continue
 		}
-		l := q.host.Links.Reach(b, out)
+		l := q.linkForWrite(r, v, now, out)
 		if l == nil || !feature.ProtocolLayers.InProtocol(l.Version) || !l.Open(r.space.log.ID) || !l.Roomy() {
 			continue
 		}
@@ -144,6 +149,15 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			r.isHeld = true
 		}
 	}
+}
+
+// linkForWrite returns the link for a write round's next request to a beacon, or nil. There may be two, and only the one on which
+// the beacon has named the operations can do without another copy of them.
+func (q *Quorums) linkForWrite(r *round, v *vote, now time.Duration, out *step.Effects) *overlay.Link {
+	if l := q.host.Links.Link(v.conn); l != nil && r.differsInPlacements(v) && !l.Upload().IsSilent(timing.Retry, now) {
+		return l
+	}
+	return q.host.Links.Reach(v.beacon, out)
 }
 
 // isDue reports whether a beacon that does not agree yet should be sent a write round's operations over a link.
@@ -163,16 +177,19 @@ func (v *vote) isDue(l *overlay.Link, now time.Duration) bool {
 }
 
 // sendWrite sends a beacon the operations of a write round. If it has answered without them, one side lacks what the other has,
-// so they also reconcile.
+// so they also reconcile. A beacon that has stored them is only asked again for its placements.
 func (q *Quorums) sendWrite(r *round, v *vote, l *overlay.Link, now time.Duration, out *step.Effects) {
 	s := r.space
 	if v.answered && !v.isStale {
 		v.repeats++
 		q.compare(s, l, now)
 	}
-	clear(v.named) // the beacon names only the operations that it is sent
+	if v.conn != l.Conn || !r.differsInPlacements(v) {
+		clear(v.named) // the beacon names only the operations that it is sent
+		v.offset = 0
+	}
 	q.asks++
-	v.conn, v.number, v.offset, v.isStale = l.Conn, q.asks, 0, false
+	v.conn, v.number, v.isStale = l.Conn, q.asks, false
 	v.retryAt = now + Pace<<min(v.repeats, maxRepeatDoublings)
 	ops, size := r.lacking(v), 0
 	for _, raw := range ops {

@@ -51,7 +51,7 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 	u, now := &it.upload, s.Host.Now()
 	switch {
 	case u.peer == 0:
-	case s.keepsWaiting(u.peer):
+	case s.keepsWaiting(u.peer, it):
 		u.wait.Pace(ChunkSize, now)
 	case !s.hasSlowLink():
 		s.watchUplink(it)
@@ -59,7 +59,8 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 	if !s.hasSoleRecipient(it) {
 		return peers
 	}
-	if u.peer != 0 && now < u.wait.Deadline() {
+	isFormerBeacon := len(s.beacons(it.log)) > 0 && !slices.Contains(peers, u.peer)
+	if u.peer != 0 && now < u.wait.Deadline() && !isFormerBeacon {
 		return []step.Addr{u.peer}
 	}
 	untried := slices.DeleteFunc(slices.Clone(peers), func(peer step.Addr) bool { return slices.Contains(u.tried, peer) })
@@ -99,7 +100,11 @@ func (s *Store) handOverDelay(it *item) time.Duration {
 }
 
 // keepsWaiting reports whether it is this node's slow link that holds up a peer, with operations or with the chunks of other content.
-func (s *Store) keepsWaiting(peer step.Addr) bool {
+// Frames for a peer without a link are queued too, but not for lack of bandwidth.
+func (s *Store) keepsWaiting(peer step.Addr, it *item) bool {
+	if s.Host.LinkVersion(peer, it.log) == 0 {
+		return false
+	}
 	uplink, now := s.Host.Uplink(), s.Host.Now()
 	isQueued := func(f outgoing) bool { return f.peer == peer }
 	return uplink.IsReserved(now) || uplink.HasBeenSlow(now) && (uplink.IsCongested(now) || slices.ContainsFunc(s.outbox, isQueued))

@@ -25,7 +25,7 @@ func TestALostCaptionFailsIfBothEndsStayUntilItIsDue(t *testing.T) {
 		{"hears the sender late, and leaves", 2 * time.Second, 11 * time.Second, false},
 		{"hears the sender too late", 6 * time.Second, time.Minute, false},
 	} {
-		o := &mediaOracle{Env: apps.Env{History: &model.History{Truth: truth.Index{Truth: ground}}}}
+		o := &mediaOracle{Env: apps.Env{History: &model.History{Truth: truth.Index{Truth: ground}, Conns: model.NewConnections(ground)}}}
 		o.captionDelivered = report.Declare(&report.Builder{CheckerName: "test"}, func(t *report.Table) *report.Property {
 			return t.Liveness("caption-delivery", "Captions are shown.")
 		})

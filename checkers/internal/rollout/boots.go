@@ -129,12 +129,14 @@ func (c *Checker) checkChoice(e *sim.Event, h *host) {
 	}
 }
 
+const skipMissedRotation = "the host missed the rotation of a stolen key"
+
 // checkPermitted checks that a host was allowed to start what it runs.
 func (c *Checker) checkPermitted(e *sim.Event, h *host) {
 	m, a, what := h.disk.manifest, c.artefacts[h.running], c.name(h.running)
 	listed, withdrawn := m.listing(h.running)
 	if a == nil && listed && !m.published { // had the host known of the rotation, retired-key would have failed
-		c.props.publishedCode.Skip("the host missed the rotation of a stolen key")
+		c.props.publishedCode.Skip(skipMissedRotation)
 		return
 	}
 	if c.props.publishedCode.Check(); a == nil {

@@ -49,7 +49,7 @@ func (c *Checker) checkDeadlines(at time.Duration, h *host) {
 	}
 	stored := h.disk.manifest
 	if stored != nil && !c.published[len(c.published)-1].keepsRotationsOf(stored) {
-		c.props.manifestDeadline.Skip("the host missed the rotation of a stolen key")
+		c.props.manifestDeadline.Skip(skipMissedRotation)
 		return
 	}
 	// decide checks one case of a deadline. If a fault excuses it, the host's peers should have helped.

@@ -61,6 +61,8 @@ func (c *Checker) knowsOutdated(h *host, at time.Duration) bool {
 func (c *Checker) onRequest(e *sim.Event, h *host, r *step.Request) {
 	blocked := h.running == decode.Key{}
 	switch {
+	case !blocked && c.artefacts[h.running] == nil: // the thief's code answers, and its manifest gave it any release number
+		c.props.minimumDenies.Skip(skipMissedRotation)
 	case !blocked && !h.saysOutdated && !c.knowsOutdated(h, e.Key.At):
 		if m := h.disk.manifest; m != nil && h.release < m.NextMinimum {
 			c.props.gracePeriod.Check()

@@ -17,7 +17,7 @@ type Deletion struct {
 	*Write
 	Place    Place
 	Depth    int  // the index of that in Places; their number for the room of a message
-	Restored bool // somebody asked to restore the place afterwards
+	Restored bool // somebody asked to restore the place afterwards, or a lesson in it
 }
 
 // DeletionsOf returns the deletions of a token's element and of its containers.
@@ -28,7 +28,8 @@ func (l *Ledger) DeletionsOf(t *Token) (all []Deletion) {
 		if !standsForOthers {
 			for _, w := range l.deletionsOf(p) {
 				restores := func(c change) bool { return c.effect == restores && c.target == p.Element && c.MayFollow(w) }
-				all = append(all, Deletion{w, p, depth, slices.ContainsFunc(changes, restores)})
+				isRestored := slices.ContainsFunc(changes, restores) || l.isRestoredForLesson(p, w)
+				all = append(all, Deletion{w, p, depth, isRestored})
 			}
 		}
 		if slices.ContainsFunc(changes, func(c change) bool { return c.effect == detaches }) {
@@ -36,6 +37,20 @@ func (l *Ledger) DeletionsOf(t *Token) (all []Deletion) {
 		}
 	}
 	return all
+}
+
+// isRestoredForLesson reports whether an honest node has cancelled a module's deletion unasked. It does so for a lesson that a user
+// has added or restored concurrently, and the convergence checker fails a restoration without one.
+func (l *Ledger) isRestoredForLesson(p Place, deletion *Write) bool {
+	deleted := l.history.Ops[deletion.Op]
+	if p.Kind.Name != "module" || deleted == nil {
+		return false
+	}
+	isDeletion := func(cancelled decode.ElementID) bool { return opOf(cancelled) == deletion.Op }
+	return slices.ContainsFunc(deleted.Space.Ops, func(o *model.Operation) bool {
+		isUnasked := o.Kind == model.RestoreKind && o.Honest && l.history.RequestOf(o) == nil
+		return isUnasked && len(o.Changes()) > 0 && slices.ContainsFunc(o.Changes()[0].Cancels, isDeletion)
+	})
 }
 
 func (l *Ledger) deletionsOf(p Place) (writes []*Write) {

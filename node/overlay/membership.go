@@ -12,7 +12,7 @@ import (
 // Membership configures HyParView (Leitão, Pereira, Rodrigues, DSN 2007), which a node runs for each of its spaces
 // from protocol 3 on (NET-1). It departs from the paper because connections are expensive and peers may be Byzantine:
 //   - A shuffle reply retraces the walk instead of opening a connection.
-//   - The last free slot is filled by a random walk.
+//   - The last free slot is filled by a random walk. Such walks become rare while the neighbours stay the same.
 //   - A node sends urgent requests when it has under half of its neighbours, not only when it has none.
 //   - Evictions by other peers are rate-limited, and spare the last neighbours that the node chose itself.
 //   - Peers that fell silent are retried; otherwise the sides of a partition would never reconnect.

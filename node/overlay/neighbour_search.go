@@ -29,6 +29,8 @@ type neighbourSearch struct {
 	misses      int           // failed attempts since the last neighbour was found
 	pausedUntil time.Duration // end of the backoff that misses cause
 
+	vacantCycles int // with a free slot, since the neighbours last changed
+
 	lost        []step.Addr   // peers that fell silent, in retry order
 	lostAt      time.Duration // when the last one was added
 	retryLostAt time.Duration // when the next one is retried

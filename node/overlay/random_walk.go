@@ -18,6 +18,9 @@ const (
 
 	vacancyWalk      = 30                   // hops in search of a free slot: as many peers as the paper would dial
 	maxWalksPerCycle = limits.WalksPerCycle // accepted from one neighbour
+
+	patientCycles = 60 // with a free slot and the same neighbours; after that the space is probably too small to fill the view
+	rareWalks     = 10 // cycles from one walk to the next from then on
 )
 
 // announce starts a random walk with a joining node's address at each other neighbour.
@@ -73,7 +76,11 @@ func (v *view) cycle(out *step.Effects) {
 	}
 	v.offered = v.sample(next.Peer)
 	v.Send(next, step.Reliable, &wire.Shuffle{Space: v.space, Peers: v.offered}, out)
-	if v.size() < v.maxActive && !v.dialsRarely() {
+	if v.size() >= v.maxActive || v.dialsRarely() {
+		return
+	}
+	v.vacantCycles++
+	if v.vacantCycles <= patientCycles || v.vacantCycles%rareWalks == 0 {
 		v.Send(next, step.Reliable, &wire.ForwardJoin{Space: v.space, TTL: vacancyWalk, Vacancy: true}, out)
 	}
 }

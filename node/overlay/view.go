@@ -183,6 +183,7 @@ func (v *view) removeActive(l *Link, out *step.Effects) {
 }
 
 func (v *view) changed(l *Link, up bool, out *step.Effects) {
+	v.vacantCycles = 0
 	n := out.Note(step.NoteNeighbour)
 	if n.Op, n.Peer, n.N = v.space, l.Peer, int64(l.Conn); !up {
 		n.N = -n.N

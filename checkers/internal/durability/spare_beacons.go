@@ -63,13 +63,13 @@ func (d *Checker) checkReplacements() {
 
 // mustHaveAnswered reports whether a beacon must have answered an owner between two times: it was reachable for a
 // round, and then for half a round within that interval, enough for a probe and its reply. None of the stalls may fall
-// into that time.
+// into that time. The first round is for connecting, so it cannot lie before the run.
 func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Duration, stalls []truth.Pause) bool {
 	round := d.History.Truth.Node.Round
 	for at := from; at == from || at+round/2 <= to; at += round / 8 {
 		begin, end := at-round, at+round/2
 		overlaps := func(p truth.Pause) bool { return max(p.Begin, begin) < min(p.End, end) }
-		if d.History.Truth.Reachable(beacon, owner, begin, end) && !slices.ContainsFunc(stalls, overlaps) {
+		if begin >= 0 && d.History.Truth.Reachable(beacon, owner, begin, end) && !slices.ContainsFunc(stalls, overlaps) {
 			return true
 		}
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -137,6 +138,21 @@ func (n *Node) subscriptionCount() int {
 	count := len(n.subscriptions)
 	for _, x := range n.excerpts {
 		count += len(x.node.subscriptions)
+	}
+	return count
+}
+
+// ManagedElsewhere implements module.Host. The instances are those of a node and of each of its excerpts.
+func (h host) ManagedElsewhere() int {
+	outer := cmp.Or(h.n.outer, h.n)
+	count := 0
+	if outer != h.n {
+		count = outer.managedSubscriptions()
+	}
+	for _, x := range outer.excerpts {
+		if x.node != h.n {
+			count += x.node.managedSubscriptions()
+		}
 	}
 	return count
 }

@@ -78,6 +78,7 @@ func (h *readOnlyHost) Wall() time.Duration                 { return h.n.now.Wal
 func (h *readOnlyHost) RefreshWithin(time.Duration)         {}
 func (h *readOnlyHost) Graph(log *journal.Log) *graph.Graph { return host{h.n}.Graph(log) }
 func (h *readOnlyHost) Effects() *step.Effects              { return &h.out }
+func (h *readOnlyHost) ManagedElsewhere() int               { return 0 }
 func (h *readOnlyHost) OnEnd(uint64, func())                {}
 func (h *readOnlyHost) OnChange(func(*step.Effects))        {}
 func (h *readOnlyHost) Shared() *any                        { return &h.shared }

@@ -77,6 +77,17 @@ func (h host) OnEnd(request uint64, release func()) {
 	h.n.onEnd[request] = release
 }
 
+// managedSubscriptions returns the number of subscriptions that modules manage themselves.
+func (n *Node) managedSubscriptions() int {
+	count := len(n.onEnd)
+	for _, s := range n.subscriptions {
+		if n.onEnd[s.request] != nil {
+			count--
+		}
+	}
+	return count
+}
+
 // EndSubscription implements sessionapi.SubscriptionHost.
 func (h host) EndSubscription(request uint64) {
 	n := h.n

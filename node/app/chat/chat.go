@@ -50,6 +50,8 @@ type Scene struct {
 
 	// ByDelegate reports whether the user answers for an operation, because its delegate wrote it. It may be nil.
 	ByDelegate func(*op.Operation) bool
+	// WatchedElsewhere counts towards the limit of subscriptions: those that another Chat serves for the same node.
+	WatchedElsewhere int
 }
 
 // Chat holds the views of the channels that one node's clients subscribe to or have read recently.

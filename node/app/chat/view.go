@@ -33,7 +33,7 @@ func (c *Chat) View(s *Scene, body []byte, request uint64, out *step.Effects) er
 		out.Reply(request, step.Shown, c.read(s, op.Element(r.Channel), int(last)))
 		return nil
 	}
-	watched := 0
+	watched := s.WatchedElsewhere
 	var found *channelView
 	for _, cv := range c.views {
 		watched += len(cv.requests)

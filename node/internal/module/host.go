@@ -22,6 +22,9 @@ type Host interface {
 	// OnChange registers a function that is called soon after any space changes, when the graphs' watches are up to
 	// date. It is for modules that manage and limit their own subscriptions.
 	OnChange(refresh func(*step.Effects))
+	// ManagedElsewhere returns how many such subscriptions other instances of the modules serve for the same node. They count
+	// towards the limit, because they may be handed over.
+	ManagedElsewhere() int
 	// OnEnd registers a function that is called if the client ends the subscription that a request began.
 	OnEnd(request uint64, release func())
 	// RefreshWithin has the subscriptions rendered again within a time, even if no space changes.

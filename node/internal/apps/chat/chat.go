@@ -63,7 +63,9 @@ func (a *app) view(r module.Request) error {
 		a.watching = true
 		a.host.OnChange(a.chat.Flush)
 	}
-	err := a.chat.View(a.scene(r.Log), r.Body, r.ID, a.host.Effects())
+	scene := a.scene(r.Log)
+	scene.WatchedElsewhere = a.host.ManagedElsewhere()
+	err := a.chat.View(scene, r.Body, r.ID, a.host.Effects())
 	if a.chat.Subscribed(r.ID) {
 		a.host.OnEnd(r.ID, func() { a.chat.End(r.ID) })
 	}

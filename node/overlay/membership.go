@@ -13,6 +13,7 @@ import (
 // from protocol 3 on (NET-1). It departs from the paper because connections are expensive and peers may be Byzantine:
 //   - A shuffle reply retraces the walk instead of opening a connection.
 //   - The last free slot is filled by a random walk. Such walks become rare while the neighbours stay the same.
+//     If all of them have a free slot too, the node also sends an urgent request.
 //   - A node sends urgent requests when it has under half of its neighbours, not only when it has none.
 //   - Evictions by other peers are rate-limited, and spare the last neighbours that the node chose itself.
 //   - Peers that fell silent are retried; otherwise the sides of a partition would never reconnect.
@@ -81,7 +82,7 @@ func (o *Overlay) Hearsay(s op.SpaceID, peers ...step.Addr) {
 // request or a random walk.
 func (o *Overlay) Chose(l *Link, s op.SpaceID) bool {
 	v := o.view(s)
-	return v != nil && slices.Contains(v.active, member{l, true})
+	return v != nil && slices.ContainsFunc(v.active, func(m member) bool { return m.Link == l && m.outbound })
 }
 
 // Take must be called for every frame except Hello. It handles membership frames and reports whether f was one.

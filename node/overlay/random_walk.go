@@ -20,6 +20,7 @@ const (
 	maxWalksPerCycle = limits.WalksPerCycle // accepted from one neighbour
 
 	patientCycles = 60 // with a free slot and the same neighbours; after that the space is probably too small to fill the view
+	cliqueCycles  = 3  // between two attempts to leave a clique
 	rareWalks     = 10 // cycles from one walk to the next from then on
 )
 
@@ -36,6 +37,9 @@ func (v *view) announce(newcomer *Link, out *step.Effects) {
 func (v *view) onForwardJoin(from *Link, f *wire.ForwardJoin, out *step.Effects) {
 	p, ttl := cmp.Or(f.Peer, from.Peer), min(f.TTL, vacancyWalk)
 	next := v.nextHop(from.Peer, p)
+	if i := slices.IndexFunc(v.active, func(m member) bool { return m.Peer == p }); i >= 0 && f.Vacancy {
+		v.active[i].seeksUntil = v.now + 2*v.cfg.Membership.Cycle
+	}
 	far := ttl < vacancyWalk-1 // a neighbour's neighbour would form a triangle
 	seeksNeighbour := len(v.active)+len(v.requests) < v.maxActive && !v.dialsRarely()
 	if f.Vacancy && far && seeksNeighbour && v.request(p, neighbourRequest{}, out) {
@@ -82,6 +86,24 @@ func (v *view) cycle(out *step.Effects) {
 	v.vacantCycles++
 	if v.vacantCycles <= patientCycles || v.vacantCycles%rareWalks == 0 {
 		v.Send(next, step.Reliable, &wire.ForwardJoin{Space: v.space, TTL: vacancyWalk, Vacancy: true}, out)
+	}
+	if v.vacantCycles%cliqueCycles == 0 && v.mayBeInClique() {
+		v.leaveClique(out)
+	}
+}
+
+// mayBeInClique reports whether all neighbours are searching too. If they have only each other, no walk can find anyone else.
+func (v *view) mayBeInClique() bool {
+	return !slices.ContainsFunc(v.active, func(m member) bool { return v.now >= m.seeksUntil })
+}
+
+// leaveClique asks a peer of the passive view to make room, which is otherwise not done for the last free slot.
+func (v *view) leaveClique(out *step.Effects) {
+	if v.size() != v.maxActive-1 || len(v.requests) > 0 || v.now < v.pausedUntil {
+		return
+	}
+	for _, p := range v.pickRandom(v.passive, 1, v.isCandidate) {
+		v.request(p, neighbourRequest{urgent: true, evicts: true, outbound: true}, out)
 	}
 }
 

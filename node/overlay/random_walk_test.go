@@ -44,3 +44,24 @@ func TestWalksBecomeRareInASpaceTooSmallToFillTheView(t *testing.T) {
 		t.Errorf("%d walks in 10 cycles after a neighbour was lost", walks)
 	}
 }
+
+func TestCliqueWithFreeSlotsJoinsFullViews(t *testing.T) {
+	s, r := newSwarm(1, 7, 3), rand.New(rand.NewPCG(1, 2))
+	s.cut = func(a, b step.Addr) bool { return a <= 3 != (b <= 3) }
+	s.walksIn(20, r)
+	if got := s.reached(); got != 3 {
+		t.Fatalf("%d peers are connected during the cut", got)
+	}
+	s.cut = func(_, _ step.Addr) bool { return false }
+	for i, p := range s.peers {
+		v := p.views[0]
+		v.lost = nil // an eviction, unlike a partition, leaves no peer to retry
+		if i < 3 {
+			v.learn([]step.Addr{4, 5, 6, 7}, nil)
+		}
+	}
+	s.walksIn(10, r)
+	if got := s.reached(); got != 7 {
+		t.Errorf("%d of 7 peers are connected", got)
+	}
+}

@@ -2,6 +2,7 @@ package overlay
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -35,6 +36,8 @@ type view struct {
 type member struct {
 	*Link
 	outbound bool // this node chose it
+
+	seeksUntil time.Duration // its last walk shows that it has a free slot, until about then
 }
 
 func newView(o *Overlay, s op.SpaceID) *view {
@@ -143,7 +146,7 @@ func (v *view) addActive(l *Link, own bool, out *step.Effects) {
 	if v.full() {
 		v.evict(v.victim(), out)
 	}
-	v.active = append(v.active, member{l, own})
+	v.active = append(v.active, member{Link: l, outbound: own})
 	l.active = append(l.active, v.space)
 	v.attach(l, out)
 }

@@ -42,10 +42,10 @@ func (o *Overlay) updateSparing(out *step.Effects) {
 	o.sentBytes, o.tickAt = 0, o.now
 }
 
-// probeIdle probes a neighbour that has nothing under way, if there is one. They take turns.
+// probeIdle probes a neighbour that has nothing under way and could answer promptly, if there is one. They take turns.
 func (o *Overlay) probeIdle(out *step.Effects) {
 	for i := range o.links {
-		if l := o.links[(o.ticks+i)%len(o.links)]; len(l.active) > 0 && l.Upload().IsIdle() {
+		if l := o.links[(o.ticks+i)%len(o.links)]; len(l.active) > 0 && l.Upload().IsIdle() && !l.Upload().IsDistant() {
 			o.Probe(l, out)
 			return
 		}

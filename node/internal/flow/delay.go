@@ -61,6 +61,9 @@ func (a *Access) Hear(probe *Request, now time.Duration) {
 	}
 }
 
+// IsDistant reports whether even the fastest answer on a path has been too slow to show that the node's link has no queue.
+func (p *Path) IsDistant() bool { return p.leastDelay >= shortDelay }
+
 // UnqueuedAt returns when the last answer came that has not waited in any queue.
 func (a *Access) UnqueuedAt() time.Duration { return a.unqueuedAt }
 

@@ -63,17 +63,30 @@ func (d *Checker) checkReplacements() {
 
 // mustHaveAnswered reports whether a beacon must have answered an owner between two times: it was reachable for a
 // round, and then for half a round within that interval, enough for a probe and its reply. None of the stalls may fall
-// into that time. The first round is for connecting, so it cannot lie before the run.
+// into that time.
 func (d *Checker) mustHaveAnswered(beacon, owner sim.HostID, from, to time.Duration, stalls []truth.Pause) bool {
+	if to < d.firstAnswerAt(beacon, owner) { // hosts count as reachable before the run, but had no connection
+		return false
+	}
 	round := d.History.Truth.Node.Round
 	for at := from; at == from || at+round/2 <= to; at += round / 8 {
 		begin, end := at-round, at+round/2
 		overlaps := func(p truth.Pause) bool { return max(p.Begin, begin) < min(p.End, end) }
-		if begin >= 0 && d.History.Truth.Reachable(beacon, owner, begin, end) && !slices.ContainsFunc(stalls, overlaps) {
+		if d.History.Truth.Reachable(beacon, owner, begin, end) && !slices.ContainsFunc(stalls, overlaps) {
 			return true
 		}
 	}
 	return false
+}
+
+// firstAnswerAt returns how long an owner needs, at the start of a run, to connect to a beacon and have a probe answered.
+func (d *Checker) firstAnswerAt(beacon, owner sim.HostID) time.Duration {
+	const roundTrips = 11 // nine to set up a WebRTC connection, one for the handshake and one for the probe
+	net := &d.History.Truth.Net
+	if net.Between == nil {
+		return 2 * roundTrips * net.Latency
+	}
+	return 2 * roundTrips * net.Between(beacon, owner)
 }
 
 // Sample implements sim.Checker.

@@ -182,6 +182,9 @@ func (s *Store) send(peer step.Addr, log *journal.Log, body []byte) bool {
 	return s.Send(peer, log, Topic, body, nil)
 }
 
+// isBlock reports whether a frame carries a block. Of this package's frames, only those can be withdrawn while they wait.
+func (f outgoing) isBlock() bool { return f.topic == Topic && f.allowed != nil }
+
 // transferTick is the interval at which downloads and waiting frames are tried again.
 const transferTick = 50 * time.Millisecond
 

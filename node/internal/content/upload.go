@@ -100,13 +100,13 @@ func (s *Store) handOverDelay(it *item) time.Duration {
 }
 
 // keepsWaiting reports whether it is this node's slow link that holds up a peer, with operations or with the chunks of other content.
-// Frames for a peer without a link are queued too, but not for lack of bandwidth.
+// Queued offers prove nothing: they also wait if the peer has no link, or runs a release without files.
 func (s *Store) keepsWaiting(peer step.Addr, it *item) bool {
 	if s.Host.LinkVersion(peer, it.log) == 0 {
 		return false
 	}
 	uplink, now := s.Host.Uplink(), s.Host.Now()
-	isQueued := func(f outgoing) bool { return f.peer == peer }
+	isQueued := func(f outgoing) bool { return f.peer == peer && f.isBlock() }
 	return uplink.IsReserved(now) || uplink.HasBeenSlow(now) && (uplink.IsCongested(now) || slices.ContainsFunc(s.outbox, isQueued))
 }
 

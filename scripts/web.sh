@@ -51,19 +51,22 @@ build_page() {
 
 describe_node() { go run -trimpath ./$source/internal/describe $out/node.wasm.gz >$out/node.json; }
 
-# compress FILE writes FILE.gz and FILE.br. Brotli's higher levels take a minute for the node.
+# compress FILE QUALITY writes FILE.gz, and FILE.br at that level of Brotli.
 compress() {
   gzip -9 --no-name --stdout "$1" >"$1.gz.new"
   node -e 'const fs = require("fs"), zlib = require("zlib"), { BROTLI_PARAM_QUALITY, BROTLI_PARAM_LGWIN } = zlib.constants;
-    const params = { [BROTLI_PARAM_QUALITY]: 7, [BROTLI_PARAM_LGWIN]: 24 };
-    fs.writeFileSync(1, zlib.brotliCompressSync(fs.readFileSync(0), { params }));' <"$1" >"$1.br.new"
+    const params = { [BROTLI_PARAM_QUALITY]: Number(process.argv[1]), [BROTLI_PARAM_LGWIN]: 24 };
+    fs.writeFileSync(1, zlib.brotliCompressSync(fs.readFileSync(0), { params }));' "$2" <"$1" >"$1.br.new"
   mv "$1.gz.new" "$1.gz"
   mv "$1.br.new" "$1.br"
 }
 
+# What every first visit downloads gets the higher level. The levels above 9 take a minute for the node.
 compress_if_changed() {
+  local quality=9
+  [[ $1 != $out/jobs/* ]] || quality=7
   [ -f "$1.gz" ] && [ -f "$1.br" ] || rm -f "$stamps/${1//\//-}"
-  if_changed "${1//\//-}" "$(cksum <"$1")" compress "$1"
+  if_changed "${1//\//-}" "$quality $(cksum <"$1")" compress "$1" $quality
 }
 
 build() {

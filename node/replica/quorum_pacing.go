@@ -57,7 +57,9 @@ func (r *round) lastAnswerAt() (last time.Duration) {
 // isUnderWay reports whether a write round may still end without repeating anything.
 func (r *round) isUnderWay() bool {
 	return r.isHeld || slices.ContainsFunc(r.votes, func(v vote) bool {
-		return v.number != 0 && v.request.IsCarried() || v.isStale && v.request.IsOpen() || r.differsInPlacements(&v)
+		isInTransit := v.number != 0 && v.request.IsCarried()
+		mayBeRefreshed := v.isStale && v.request.IsOpen()
+		return isInTransit || mayBeRefreshed || r.differsInPlacements(&v)
 	})
 }
 

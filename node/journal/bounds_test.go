@@ -68,6 +68,9 @@ func TestForgotten(t *testing.T) {
 		if got := b.appendMissing(nil); !slices.Equal(got, want) {
 			t.Errorf("asked for %x, want %x", got, want)
 		}
+		if !slices.Equal(b.deep, []step.Addr{1}) {
+			t.Errorf("the peers with a deep gap are %v, want the sender of the evicted operation", b.deep)
+		}
 	}
 }
 

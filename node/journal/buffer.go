@@ -31,7 +31,7 @@ type buffer struct {
 	stored    int // how many of waiting are from the disk
 	limits    *limits.Lowered
 	nextShare int
-	deep      []step.Addr // peers with a gap of depth deepGap in the last result of missing
+	deep      []step.Addr // peers with a gap of depth deepGap, or an evicted operation, in the last result of missing
 	steps     int         // work counter, for tests
 }
 
@@ -305,7 +305,7 @@ func (b *buffer) appendMissing(ids []op.ID) []op.ID {
 			n := s.queue.next
 			ids = append(ids, n.id)
 			quota, left = quota-1, left-1
-			deep = deep || n.depth >= deepGap
+			deep = deep || n.depth >= deepGap || n.evicted
 			b.dequeue(n)
 			b.enqueue(n)
 			if n == last {

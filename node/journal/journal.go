@@ -344,8 +344,9 @@ func (l *Log) Missing() []op.ID { return l.AppendMissing(nil) }
 func (l *Log) AppendMissing(ids []op.ID) []op.ID { return l.buffer.appendMissing(ids) }
 
 // Deep returns the peers with a deep gap in the last result of Missing: requested parents arrived, and their parents
-// are missing in turn. The caller should compare chains with these peers, since fetching one parent per request takes
-// as many round trips as the gap is long. The slice is valid until the next call of Missing.
+// are missing in turn, or the buffer had no room for the gap. The caller should compare chains with these peers. Fetching one
+// parent per request takes as many round trips as the gap is long, and in a full buffer each parent evicts its child.
+// The slice is valid until the next call of Missing.
 func (l *Log) Deep() []step.Addr { return l.buffer.deep }
 
 // seedFrom takes the index salts and the seed for incarnations from the boot entropy.

@@ -1,5 +1,5 @@
-# The peers keep only one operation that waits for its parents. Each of them drops what comes out of order and asks its author for
-# it, so a backlog crosses a slow uplink seven times (delivery/backlog-drains).
+# The peers keep only one operation that waits for its parents, and drop the rest of what comes out of order. They must pull the gap.
+# Requests for one parent after another would make a backlog cross its author's slow uplink seven times (delivery/backlog-drains).
 lgos-sim-plan: 1
 seed: 2224488073190070
 nodes: 6
@@ -117,4 +117,3 @@ plan: |
   fault sleep 7.126702674s 10.308202674s hosts=3
   fault lossy 4.412s 12.813s hosts=2-3 loss=0.69
   fault offline 9.531s 17.72s from=4-5 to=1-6
-# lgos-sim may replace this file unless you edit or rename it. Checksum: d4404829890f

@@ -96,7 +96,7 @@ func (d *Checker) Sample(at time.Duration, v sim.View) {
 		for _, h := range d.History.Truth.Spaces[i].Reserve.Owners {
 			t := d.History.Truth.Host(h)
 			if t.Honest && d.History.SignedIn(h) == t.Identity && d.History.Spaces[i].HasRole(t.Identity, model.RoleOwner, at) == model.Yes {
-				d.checkRepair(&d.History.Truth.Spaces[i], h, at)
+				d.checkRepair(&d.History.Truth.Spaces[i], h, at, v)
 			}
 		}
 	}
@@ -106,7 +106,7 @@ func (d *Checker) Sample(at time.Duration, v sim.View) {
 // depends on no others (REP-2, REP-3). That while is the silence timeout, a round to propose and a round to retire. The
 // check applies if the owner was signed in throughout, a majority of the beacons was reachable, the others were down,
 // and a spare was reachable for each of those.
-func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration) {
+func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration, v sim.View) {
 	from := at - s.Reserve.After - 2*d.History.Truth.Node.Round
 	then := d.placedAt(s, from)
 	reachable := func(h sim.HostID) bool { return d.History.Truth.Reachable(h, owner, from, at) }
@@ -135,11 +135,14 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 			slices.ContainsFunc(p.Beacons, func(h sim.HostID) bool { return !reachable(h) && !dead(h) }) {
 			excuse = cmp.Or(excuse, d.props.excuses.beaconsUnreachable)
 		}
-		complete := container.CountFunc(p.Beacons, func(h sim.HostID) bool {
-			return !dead(h) && !slices.ContainsFunc(d.authored, func(x *trackedOp) bool {
-				return x.at >= 0 && x.at < from && decode.ToKey(x.op.Header.Space) == s.ID && !x.safe.Has(int(h))
-			})
-		})
+		complete := container.CountFunc(p.Beacons, func(h sim.HostID) bool { return !dead(h) && len(d.lacking(h, s, from)) == 0 })
+		needsRepair := func(h sim.HostID) bool {
+			isKept := func(x *trackedOp) bool { return !d.isLostFor(owner, p.Beacons, x, v) }
+			return dead(h) || slices.ContainsFunc(d.lacking(h, s, from), isKept)
+		}
+		if complete < len(p.Beacons) && !slices.ContainsFunc(p.Beacons, needsRepair) {
+			excuse = cmp.Or(excuse, d.props.excuses.faultyHolders)
+		}
 		isDelayed := func(h sim.HostID) bool {
 			peers := slices.DeleteFunc(slices.Concat(p.Beacons, s.Reserve.Spares), dead)
 			return dead(h) && d.unstalledTime(owner, peers, d.crashedAt[h], at) < at-from
@@ -161,6 +164,22 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 	if excuse == nil {
 		d.restored += min(lost, 1)
 	}
+}
+
+// lacking returns the operations of a space that were durable before a given time, and that a host has not strictly committed.
+func (d *Checker) lacking(h sim.HostID, s *truth.Space, before time.Duration) (ops []*trackedOp) {
+	for _, x := range d.authored {
+		if x.at >= 0 && x.at < before && !x.safe.Has(int(h)) && decode.ToKey(x.op.Header.Space) == s.ID {
+			ops = append(ops, x)
+		}
+	}
+	return ops
+}
+
+// isLostFor reports whether faults have taken a durable operation from its holders, and neither an owner nor its beacons have a copy.
+func (d *Checker) isLostFor(owner sim.HostID, beacons []sim.HostID, x *trackedOp, v sim.View) bool {
+	hasCopy := func(h sim.HostID) bool { return x.safe.Has(int(h)) }
+	return !hasCopy(owner) && !slices.ContainsFunc(beacons, hasCopy) && d.excuseForLoss(x, v) != nil
 }
 
 // unstalledTime returns for how long since some time the worst of a host's links to some peers was not stalled.

@@ -34,6 +34,8 @@ const (
 	whichBoot     // the id is zero
 	thisBoot      // a bootID; the id is zero
 	pleaseRestore // a notice
+
+	stillQueued // the answers to earlier requests wait for the uplink. Its receiver only notes that the sender is alive
 )
 
 const frameHeader = 1 + len(op.ID{})
@@ -161,12 +163,7 @@ func (s *Store) Send(peer step.Addr, log *journal.Log, topic string, body []byte
 
 // sendOrQueue sends a frame at once unless others wait for the same peer, whose answers would then seem lost.
 func (s *Store) sendOrQueue(f outgoing) bool {
-	waiting := 0
-	for _, x := range s.outbox {
-		if x.peer == f.peer && x.log == f.log {
-			waiting++
-		}
-	}
+	waiting := s.waitingFor(f.peer, f.log)
 	if waiting == 0 && s.Host.SendDirect(f.peer, f.log, f.topic, step.Reliable, f.body) {
 		return true
 	}
@@ -176,6 +173,16 @@ func (s *Store) sendOrQueue(f outgoing) bool {
 	s.outbox = append(s.outbox, f)
 	s.scheduleTick()
 	return true
+}
+
+// waitingFor returns the number of frames of a space that wait for a peer.
+func (s *Store) waitingFor(peer step.Addr, log *journal.Log) (frames int) {
+	for _, x := range s.outbox {
+		if x.peer == peer && x.log == log {
+			frames++
+		}
+	}
+	return frames
 }
 
 func (s *Store) send(peer step.Addr, log *journal.Log, body []byte) bool {
@@ -232,6 +239,9 @@ func (s *Store) flushOutbox() {
 
 // onWant answers a request for a block. Anyone who replicates the space may have ciphertext.
 func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
+	if number == pingBlock && s.waitingFor(peer, log) > 0 { // the answer must not overtake them, so it may come too late
+		s.Host.SendDirect(peer, log, Topic, step.Reliable, frame(stillQueued, id))
+	}
 	it := s.find(log, id)
 	if it == nil || !s.servesTo(peer, it) || it.block(number) == nil {
 		s.send(peer, log, frame(lacking, id))

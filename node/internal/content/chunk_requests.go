@@ -107,6 +107,13 @@ func (d *download) isAwaited() bool {
 	return slices.ContainsFunc(d.inFlight, func(q chunkRequest) bool { return !q.isOverdue })
 }
 
+// awaitsTimelyRequest is isAwaited for the requests that were sent before the download had stalled. Later retries may overlap
+// each other for ever.
+func (d *download) awaitsTimelyRequest() bool {
+	isAwaited := func(q chunkRequest) bool { return !q.isOverdue && q.SentAt() < d.progressAt+stallTimeout }
+	return slices.ContainsFunc(d.inFlight, isAwaited)
+}
+
 // waitsAtHolder reports whether a request of the download is probably queued at a holder that is alive. One with a slow uplink may
 // send a chunk only every 12 s, since its operations go first.
 func (s *Store) waitsAtHolder(d *download) bool {

@@ -134,7 +134,7 @@ func (s *Store) advance(d *download) {
 		s.end(d)
 	case it.complete():
 		s.finish(d)
-	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried) && !d.isAwaited() && !s.waitsAtHolder(d):
+	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried) && !d.awaitsTimelyRequest() && !s.waitsAtHolder(d):
 		for _, f := range d.fetches {
 			s.reply(d, f, nil, unavailable())
 		}

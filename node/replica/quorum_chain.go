@@ -43,7 +43,17 @@ func (q *Quorums) defers(r *round, beacon step.Addr, now time.Duration) bool {
 	if now < r.votes[i].answeredAt+chainDelay && slices.ContainsFunc(q.rounds, isSkipped) {
 		return true
 	}
+	isRefused := func(later *round) bool { return r.isImpliedBy(later) && later.isRefusedBy(beacon) }
+	if slices.ContainsFunc(q.rounds, isRefused) { // that round is not repeated before this one has ended
+		return false
+	}
 	return r.number%chainStride != 0 && slices.ContainsFunc(q.rounds, r.isImpliedBy)
+}
+
+// isRefusedBy reports whether a beacon has answered a write round without naming all its operations, since it lacked their ancestors.
+func (r *round) isRefusedBy(beacon step.Addr) bool {
+	v := r.vote(beacon)
+	return v.answered && len(v.named) < len(r.set)
 }
 
 // isImpliedBy reports whether a beacon that has stored another write round has stored this one. It may lack an ancestor's payloads.

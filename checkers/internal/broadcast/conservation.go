@@ -57,7 +57,7 @@ type broadcast struct {
 
 	reached  container.Bitset
 	pushedTo container.Bitset
-	heldBy   container.Bitset // the hosts that announced it on an eager link
+	heldBy   container.Bitset // the hosts that announced it on an eager link, or had no room to
 	hosts    int              // in reached, including the author
 	sent     int              // payloads sent
 	payloads int              // payloads received
@@ -348,7 +348,11 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 	case ihaveClass:
 		g := c.overlayOf(decode.ToKey(space))
 		isEager := g != nil && slices.Contains(g.views[e.Host], linkEnd{l.Peer, true})
-		for n := f.Number(0); isEager && n > 0 && len(f.Rest) > 0; n-- {
+		mentions := f.Number(0)
+		if isEager && int(mentions) >= c.History.Truth.Limit(e.Host, e.Life, truth.Announcements) {
+			c.onFullHoldBack(g, e)
+		}
+		for n := mentions; isEager && n > 0 && len(f.Rest) > 0; n-- {
 			if b := c.readShortID(&f); b != nil {
 				b.heldBy.Add(int(e.Host))
 			}

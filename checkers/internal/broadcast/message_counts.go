@@ -1,6 +1,7 @@
 package broadcast
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -116,6 +117,20 @@ func (c *Conservation) followsStalls(b *broadcast) bool {
 		}
 	}
 	return false
+}
+
+// onFullHoldBack handles a full batch of announcements on an eager link. Its sender may have held back other broadcasts too, as far back
+// as a batch can wait.
+func (c *Conservation) onFullHoldBack(g *overlay, e *sim.Event) {
+	since := e.Key.At - c.History.Truth.Broadcast.Batch - c.History.Truth.Node.LongestSilence
+	for _, b := range slices.Backward(c.broadcasts) {
+		if b.began < since {
+			break
+		}
+		if b.overlay == g && b.reached.Has(int(e.Host)) {
+			b.heldBy.Add(int(e.Host))
+		}
+	}
 }
 
 // undisturbed reports whether the overlay and the network were undisturbed from the start of a broadcast until a time.

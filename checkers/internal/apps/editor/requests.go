@@ -152,6 +152,9 @@ func perform(s *apps.Scene, leaves []leaf, f apps.Values) (_ []leaf, why string)
 		if !r.extend() {
 			return nil, refused
 		}
+		if !hasChanges(s) { // a container that another block interrupts has the same id in all its pieces
+			return slices.DeleteFunc(leaves, func(l leaf) bool { return l.within(id) }), ""
+		}
 		return slices.Delete(leaves, r.first, r.end), ""
 	case "merge":
 		if l.id != id || id == document || i == 0 || !isTextBlock(l.kind) || !isTextBlock(leaves[i-1].kind) || l.cell() != leaves[i-1].cell() {

@@ -120,9 +120,12 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 }
 
 // couldRead reports whether a subscriber had the keys of a message, and of its channel and thread, when its host applied
-// the message.
+// the message. A release without private operations has no key for those.
 func (c *oracle) couldRead(u pendingRefresh) bool {
 	set := cmp.Or(u.applied.OpSet(), &model.OpSet{})
-	unreadable := func(o *model.Operation) bool { return !c.History.CanRead(set.Members, u.view.Identity, o) }
+	readsPrivate := truth.ReleaseIn(c.History.Truth.Host(u.view.Host), u.view.Life).Schema >= model.PrivateSchema
+	unreadable := func(o *model.Operation) bool {
+		return !c.History.CanRead(set.Members, u.view.Identity, o) || o.Private() && !readsPrivate
+	}
 	return !unreadable(u.message) && !slices.ContainsFunc(u.message.Referenced, unreadable)
 }

@@ -296,7 +296,7 @@ func (a *audit) setDeadline(t *text, derived []*model.Operation, list listing) {
 
 // raiseDeadline raises a text's deadline to that of one of its tokens, and returns by when that token must have been listed.
 func (a *audit) raiseDeadline(t *text, token *prose.Token, deletions []deletion, list listing) (listedAt time.Duration) {
-	o, due := a.history.Ops[token.Op], truth.Forever
+	o, due := a.operationWith(token), truth.Forever
 	keptAt := a.keptUnreadAt(o)
 	if settledAt := a.invalidatedAt(token); settledAt != truth.Forever {
 		t.deletion = deletions[0].Write
@@ -325,7 +325,7 @@ func (a *audit) listedAfter(token *prose.Token, d deletion, keptAt time.Duration
 	room, inRoom := a.ledger.RoomOf(token)
 	mayHaveLeftRoom := inRoom && room.HasRemovals()
 	authorReads := !mayHaveLeftRoom || d.Identity == token.Identity && keptAt == 0
-	return list(a.history.Ops[token.Op], max(d.At, d.DurableAt, token.DurableAt, keptAt), authorReads)
+	return list(a.operationWith(token), max(d.At, d.DurableAt, token.DurableAt, keptAt), authorReads)
 }
 
 // listedOnLeavingAt returns the time by which a token must have been listed because its author left the space after deleting it,
@@ -335,7 +335,7 @@ func (a *audit) listedOnLeavingAt(token *prose.Token, d deletion) time.Duration 
 	if leftAt == truth.Forever {
 		return truth.Forever
 	}
-	return a.listedAtBest(a.history.Ops[token.Op], leftAt, true)
+	return a.listedAtBest(a.operationWith(token), leftAt, true)
 }
 
 // erasedOnRequestAt returns the time by which the beacons must have erased a deleted token because its author asked for that, or

@@ -1,11 +1,13 @@
 package gone
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -56,6 +58,11 @@ func (a *audit) connectedAt(b boot) time.Duration {
 
 // listing is listedAt or listedAtBest.
 type listing func(o *model.Operation, deletedAt time.Duration, authorReads bool) time.Duration
+
+// operationWith returns the operation that has a token's text, or nil. The title of a private room is in its request's second one.
+func (a *audit) operationWith(token *prose.Token) *model.Operation {
+	return cmp.Or(token.Sequel, a.history.Ops[token.Op])
+}
 
 // listedAtBest is listedAt as if a node that may ask for the erasure had been connected throughout.
 func (a *audit) listedAtBest(_ *model.Operation, deletedAt time.Duration, _ bool) time.Duration {

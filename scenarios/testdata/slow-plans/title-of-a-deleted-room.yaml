@@ -1,5 +1,5 @@
-# The owner deletes a private room that the user of a shared device has made, and its title is never erased (gone/not-stored). It is
-# not known yet whether the node or the checker is wrong.
+# The owner deletes a private room whose only member has left the space. The owner cannot read its title, so nobody may ask to erase
+# it, and gone/not-stored must not expect that.
 lgos-sim-plan: 1
 seed: 1761031539471706
 nodes: 11

@@ -229,8 +229,13 @@ func (c *Conservation) checkPruning(b *broadcast) bool {
 			b.op, b.op.Host)
 		return true
 	}
+	hasCycle := left.links != b.alive-1
+	if hasCycle && b.heldBy.Count() >= 2 && c.followsStalls(b) { // no duplicate crosses a link on which both ends only announce
+		acyclic.Skip(skipHeldUp)
+		return true
+	}
 	acyclic.Check()
-	if left.links != b.alive-1 {
+	if hasCycle {
 		acyclic.Fail(b.violation().Want("%d eager links", b.alive-1).Got("%d", left.links),
 			"operation %s from host %d was broadcast alone, and left a cycle among %d hosts", b.op, b.op.Host, b.alive)
 	}

@@ -1,7 +1,6 @@
 package replication
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -259,6 +258,7 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 		}
 	}
 	roundTrips, needs := 2, slices.Clone(x.mayNeed) // the second transfers what either side lacks
+	roundTrips += a.roundsAhead(x)
 	for _, o := range concurrent {
 		if o.At >= x.At && o.At < due {
 			roundTrips++
@@ -300,17 +300,6 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 	a.props.quorumServes.FailUnless(excuse, x.violation(due).Space(x.Space),
 		"host %d did not serve request %d (%s), made at %v in space %s, by %v although it was not cut off from %d of the beacons %v",
 		x.Host, x.ID, x.Kind, x.At, a.History.Truth.Spaces[a.History.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
-}
-
-// queueing returns for how much of an interval a link to a beacon may have been busy with writes. It carries each once, in a
-// round or as gossip.
-func (a *Availability) queueing(from, to time.Duration) time.Duration {
-	loads := make([]truth.Load, len(a.writes))
-	for i, o := range a.writes {
-		loads[i] = truth.Load{At: o.At, Bytes: len(o.Bytes)}
-	}
-	slices.SortFunc(loads, func(x, y truth.Load) int { return cmp.Compare(x.At, y.At) })
-	return a.History.Truth.Queueing(loads, from, to)
 }
 
 // checkMigrations checks that at the end no space still needs its former beacons, and counts the replicas that need

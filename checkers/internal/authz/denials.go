@@ -2,6 +2,7 @@ package authz
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -58,6 +59,9 @@ func (p *Policy) checkFounderDenial(r *model.Request, s *model.Space) {
 	mayLackQuota := r.RightsChange() == nil && s.MayWrite(identity, r.RepliedAt) != model.Yes
 	if ownRole < model.RoleMember || hasTerms || mayLackQuota || !isDecidedByRoles(r) {
 		return
+	}
+	if slices.Contains(r.Named, identity) && s.HighestRole(identity, r.RepliedAt) == model.RoleOwner {
+		return // it may have become the last owner, who cannot leave
 	}
 	highestRole := func(id decode.Key) int {
 		if id == identity {

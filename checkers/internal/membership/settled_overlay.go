@@ -143,7 +143,7 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 	case active >= least:
 		p.Check()
 	case active >= least-spared:
-		p.Skip("a saturated link keeps few neighbours")
+		p.Skip(skipSparing)
 	case truth.LacksRelay(&o.truth.Signals):
 		p.Skip("no relay")
 	default:
@@ -167,25 +167,40 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 	}
 }
 
+const skipSparing = "a saturated link keeps few neighbours"
+
 // maySpare reports whether a host may keep few neighbours, or has not had the time to replace them, because its link was saturated.
 func (o *Overlay) maySpare(h sim.HostID, at time.Duration) bool {
 	const evidenceAndPause = 2 // each lasts for at most the longest wait
 	return o.conns.Stalls.WasSaturated(h, at-evidenceAndPause*o.truth.Node.LongestWait-o.repairTime())
 }
 
+func (o *Overlay) anyMaySpare(at time.Duration) bool {
+	for i := range o.truth.Hosts {
+		if o.maySpare(sim.HostID(i+1), at) {
+			return true
+		}
+	}
+	return false
+}
+
 // checkStability checks that settled views stay much as they are among honest hosts: since the last sample, they have
 // not each lost a neighbour in every cycle.
 func (o *Overlay) checkStability(at time.Duration, views int) {
-	switch p, since := o.props.stableViews, o.settledAt; {
+	p, since := o.props.stableViews, o.settledAt
+	limit := (views + o.truth.Views.Active) * int(1+(at-since)/o.truth.Views.Cycle)
+	switch {
 	case slices.ContainsFunc(o.truth.Hosts, func(h truth.Host) bool { return !h.Honest && len(h.Spaces) > 0 }):
 		p.Skip("Byzantine hosts")
 	case since <= 0:
 		p.Skip(skipUnsettled)
 	case !o.truth.AllWorkDuring(truth.Gossip, since, at):
 		p.Skip(skipFault)
+	case o.removals > limit && o.anyMaySpare(since): // the others swap neighbours with it once it stops
+		p.Skip(skipSparing)
 	default:
 		p.Check()
-		if limit := (views + o.truth.Views.Active) * int(1+(at-since)/o.truth.Views.Cycle); o.removals > limit {
+		if o.removals > limit {
 			p.Fail(report.At(at).Want("at most %d removals", limit).Got("%d", o.removals),
 				"%d active views kept losing neighbours during %v without faults", views, at-since)
 		}

@@ -231,7 +231,7 @@ func (a *lossAudit) explains(loss *reportedLoss, o *model.Operation) bool {
 	if !authz.IsVoid(o) || cause == nil || cause.Rights == nil || cause.Rights.Follows(o) {
 		return false
 	}
-	r, holders := cause.Rights, a.authorAndIssuers(o)
+	r, holders := cause.Rights, a.Space.WithIssuers(o.Author)
 	concerns := slices.ContainsFunc(r.Named, func(who decode.Key) bool { return slices.Contains(holders, who) })
 	switch loss.Reason {
 	case "revoked":
@@ -246,19 +246,6 @@ func (a *lossAudit) explains(loss *reportedLoss, o *model.Operation) bool {
 		return concerns && !r.Revoke && o.RightsPast.Has(r.Number) && authz.IsVoid(cause)
 	}
 	return false
-}
-
-// authorAndIssuers returns an operation's author, and all that delegated to it, directly or not.
-func (a *lossAudit) authorAndIssuers(o *model.Operation) []decode.Key {
-	all := []decode.Key{o.Author}
-	for i := 0; i < len(all); i++ {
-		for _, g := range a.Space.ScopedGrants {
-			if g.Kind == model.DelegateKind && g.Roles[all[i]] > 0 && !slices.Contains(all, g.Op.Author) {
-				all = append(all, g.Op.Author)
-			}
-		}
-	}
-	return all
 }
 
 // missingContent returns the encoding of a value, a text or a name that an operation wrote and its loss does not show,

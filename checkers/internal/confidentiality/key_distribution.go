@@ -137,10 +137,10 @@ func (c *Checker) editsEarlierVersion(o *model.Operation) bool {
 }
 
 // mayOmitRemoval reports whether an operation's host may have known of a removal that is not in its causal past: of a reader, or
-// of the user whose device that is.
+// of a user who has delegated to it, as to a linked device.
 func (c *Checker) mayOmitRemoval(o *model.Operation, reader decode.Key) bool {
 	isOmitted := func(r *model.RightsOp) bool { return r.Op.At <= o.At }
-	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.UsersOf(reader, o.At), func(user decode.Key) bool {
+	return c.editsEarlierVersion(o) && slices.ContainsFunc(o.Space.WithIssuers(reader), func(user decode.Key) bool {
 		return slices.ContainsFunc(o.Space.RemovalsUnseenBy(o, user), isOmitted)
 	})
 }

@@ -184,3 +184,16 @@ func (v *AuthzResult) Moot(r *RightsOp) bool {
 	}
 	return r != nil && (moot(&r.Terms) || moot(&r.Remainder.Terms))
 }
+
+// WithIssuers returns an identity, and then all that have ever delegated to it, directly or not.
+func (s *Space) WithIssuers(who decode.Key) []decode.Key {
+	all := []decode.Key{who}
+	for i := 0; i < len(all); i++ {
+		for _, g := range s.ScopedGrants {
+			if g.Kind == DelegateKind && g.Roles[all[i]] > 0 && !slices.Contains(all, g.Op.Author) {
+				all = append(all, g.Op.Author)
+			}
+		}
+	}
+	return all
+}

@@ -191,6 +191,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if b.truth.Cuts, b.truth.Reach, err = b.cuts(b.truth.Faults); err != nil {
 		return nil, err
 	}
+	b.addFloodedDownlinks(net)
 	if err := b.publish(plan); err != nil {
 		return nil, err
 	}

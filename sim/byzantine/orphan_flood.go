@@ -36,8 +36,17 @@ func (s *Hoarder) Seat(inner func(uint32) *node.Node, env Env) func(uint32) sim.
 	if s.Pages {
 		return wrapNode(inner, env, func() strategy { return &pageHoarder{} })
 	}
-	left := explicit.Or(s.Zeros, "orphans", s.Orphans, 4500)
-	return wrapNode(inner, env, func() strategy { return &hoarder{left: left, bytes: s.Bytes, refused: s.Refused} })
+	return wrapNode(inner, env, func() strategy { return &hoarder{left: s.orphans(), bytes: s.Bytes, refused: s.Refused} })
+}
+
+func (s *Hoarder) orphans() int { return explicit.Or(s.Zeros, "orphans", s.Orphans, 4500) }
+
+// FloodBytes returns the total size of the orphans that each neighbour is sent, if Bytes is set.
+func (s *Hoarder) FloodBytes() int {
+	if s.Pages {
+		return 0
+	}
+	return s.orphans() * s.Bytes
 }
 
 type hoarder struct {

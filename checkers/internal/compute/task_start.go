@@ -58,6 +58,9 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 		if n.Kind != step.NoteApplied || o == nil {
 			return
 		}
+		if mayHideAnswer(o, e) {
+			p.any = true
+		}
 		switch o.Kind {
 		case "compute.task", blindTaskKind:
 			p.tasks = append(p.tasks, o.ID)
@@ -92,6 +95,12 @@ func (c *Checker) recordTriggers(e *sim.Event) {
 			p.any = true
 		}
 	}
+}
+
+// mayHideAnswer reports whether a host applies an encrypted operation that it signed before its last boot. Until the parents of
+// that operation had arrived, the host could not read it, and so could not tell whether it had answered a task already.
+func mayHideAnswer(o *model.Operation, e *sim.Event) bool {
+	return o.Sealed != nil && o.Honest && o.Host == e.Host && o.Life < e.Life
 }
 
 // taskStart is the start of a task at a host.

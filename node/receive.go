@@ -66,6 +66,7 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 	}
 	n.cfg.Store.Preload(ops)
 	unwanted := log.UnwantedBytes(peer)
+	refused := n.journal.RefusedBytes()
 	for _, b := range ops {
 		for _, e := range n.journal.ReceiveFor(log, peer, b, n.out) {
 			n.apply(e, n.out)
@@ -74,6 +75,9 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 	}
 	if added := log.UnwantedBytes(peer) - max(unwanted, usefulWaitingBytes); added > 0 && l != nil {
 		n.overlay.NoteWaste(l, added)
+	}
+	if added := n.journal.RefusedBytes() - refused; added > 0 && l != nil {
+		n.overlay.NoteMalformed(l, added)
 	}
 	if len(admitted) > 0 {
 		if l != nil && !(isResponse && n.wasPulled(l, log, admitted)) {

@@ -75,6 +75,7 @@ type Journal struct {
 	budget       budget
 	essentials   essentials
 	recovery     *recovery // nil outside a boot
+	refusedBytes int       // see RefusedBytes
 
 	admitted []*Entry
 	queue    []*op.Operation
@@ -141,10 +142,18 @@ func (j *Journal) ReceiveFor(only *Log, peer step.Addr, b []byte, out *step.Effe
 		}
 		n := out.Note(step.NoteRefused)
 		n.Peer, n.Text, n.Data = peer, reason, b
+		j.refusedBytes += len(b)
 		return nil
 	}
-	return j.ReceiveOpened(only, peer, o, out)
+	admitted := j.ReceiveOpened(only, peer, o, out)
+	if l := j.Log(o.Space); len(admitted) == 0 && l != nil && l.refused.reasons[o.ID] != "" {
+		j.refusedBytes += len(b)
+	}
+	return admitted
 }
+
+// RefusedBytes returns the total size of the invalid operations that ReceiveFor has refused on their arrival.
+func (j *Journal) RefusedBytes() int { return j.refusedBytes }
 
 // ReceiveOpened is like ReceiveFor for an operation that the caller has opened. Once the journal has an operation
 // without its body, it does not replace it with the complete one.

@@ -268,6 +268,10 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 	if s.asking = len(withheld) > 0; !s.asking {
 		return
 	}
+	if n.overlay.IsSparingDownlink() && n.reconciler != nil && n.reconciler.IsFarBehind(l) { // the proofs are probably among what it lacks
+		host{n}.After(timing.LongestSilence, func() { n.askForWithheld(s) })
+		return
+	}
 	old, _ := slices.BinarySearch(withheld, s.known)
 	from, _ := slices.BinarySearch(withheld[:old], s.nextEntry)
 	var ids []op.ID

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -75,6 +76,14 @@ func (s *spaceSync) satisfied(f *wire.Frontier) bool {
 	absent, _ := s.countMissing(f.Heads)
 	pulled, _ := s.countMissing(f.Pulled)
 	return absent+pulled == 0 && (f.Count < n || f.Count == uncounted || f.Digest == s.log.HeadsDigest())
+}
+
+// IsFarBehind reports whether a connected peer has advertised many more operations of a space than this node has.
+func (r *Reconciler) IsFarBehind(log *journal.Log) bool {
+	s := r.space(log)
+	return slices.ContainsFunc(s.partners, func(p *partner) bool {
+		return int64(p.advertisedCount) >= int64(log.Count()+pushOps) && !s.gone(p)
+	})
 }
 
 // countMissing counts the operations that are not admitted, and those among them that are expected: waiting for their

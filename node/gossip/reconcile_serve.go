@@ -41,6 +41,8 @@ type pullSession struct {
 	isOnTrial    bool // the requester may be getting the same packs elsewhere, so the first goes alone
 	isSending    bool // the requester waits for the remaining entries
 	unanswered   int  // packs that no Resume has answered
+
+	requestedAt time.Duration // when the requester last asked for packs
 }
 
 // onPull starts a session, replacing any other, and tries the first tier (heads).
@@ -60,12 +62,15 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 		return
 	}
 	if s.wasJustTurnedAway(p) || s.servesAnother(p) { // finding the difference would take the link's time too
-		x.isTurnedAway = true
-		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
+		s.turnAway(p)
 		return
 	}
 	if lacks, ok := s.log.Beyond(f.Heads, f.Count); ok {
 		s.startSending(p, lacks)
+		return
+	}
+	if s.postponesSketch(f) {
+		s.turnAway(p)
 		return
 	}
 	if x.sketch.Salt != f.Salt {
@@ -73,6 +78,25 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 	}
 	x.decoder = &setdiff.Decoder{Gap: int64(n) - int64(f.Count)}
 	s.askCells(p)
+}
+
+// turnAway sends a requester to another neighbour before the difference is known.
+func (s *spaceSync) turnAway(p *partner) {
+	p.server.isTurnedAway = true
+	s.send(p, &wire.Progress{Session: p.server.Session, State: wire.More})
+}
+
+// postponesSketch reports whether a node that is far behind, on a slow link, has just taken another requester's sketch. A sketch
+// grows with what this node lacks, so those of all neighbours would leave the link no time to catch up.
+func (s *spaceSync) postponesSketch(f *wire.Pull) bool {
+	if !s.g.overlay.IsSparingDownlink() || int(f.Count) < s.log.Count()+pushOps {
+		return false
+	}
+	if s.now < s.nextSketchAt {
+		return true
+	}
+	s.nextSketchAt = s.now + timing.LongestWait
+	return false
 }
 
 // serving returns the server of a session in progress, or nil.

@@ -34,6 +34,7 @@ func (s *spaceSync) startSending(p *partner, lacks []uint32) {
 		x.remaining = slices.DeleteFunc(x.remaining, func(i uint32) bool { return !s.log.BeforeUpgrade(i) })
 	}
 	x.isSending = true
+	x.requestedAt = s.now
 	s.sendPacks(p)
 }
 
@@ -46,6 +47,7 @@ func (s *spaceSync) onResume(p *partner, f *wire.Resume) {
 	case len(x.remaining) > 0:
 		x.unanswered = max(x.unanswered-1, 0)
 		x.isSending, x.isOnTrial = true, false
+		x.requestedAt = s.now
 		s.sendPacks(p)
 	}
 }
@@ -75,7 +77,8 @@ func (s *spaceSync) sendPacks(p *partner) {
 	p.renewWindow(s.now)
 	isTurnedAway := len(x.remaining) > 0 && s.turnsAway(p)
 	mayHaveMore := func() bool { return !isTurnedAway && p.opsServed < s.log.Count() }
-	hasRoom := func() bool { return x.unanswered == 0 || !x.isOnTrial && p.link.Upload().HasRoomForPack(s.now) }
+	awaitsAnswer := x.isOnTrial || s.now >= x.requestedAt+timing.LongestWait
+	hasRoom := func() bool { return x.unanswered == 0 || !awaitsAnswer && p.link.Upload().HasRoomForPack(s.now) }
 	for len(x.remaining) > 0 && mayHaveMore() && p.link.Roomy() && hasRoom() {
 		s.sendPack(p)
 	}

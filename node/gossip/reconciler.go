@@ -54,6 +54,7 @@ type spaceSync struct {
 	turnHolder     *partner      // its pull has the turn, unless overdue
 	urgentUntil    time.Duration // claims are due at once until then: a node that was far behind has missed the broadcast
 	slowStartUntil time.Duration // pulls start with small frames until then
+	nextSketchAt   time.Duration // see postponesSketch
 	missingParents map[op.ID]missingParent
 }
 

@@ -55,6 +55,11 @@ func (o *Overlay) probeIdle(out *step.Effects) {
 // IsSparing reports whether the node's link is slow, and has lately had a standing queue.
 func (o *Overlay) IsSparing() bool { return o.now < o.sparingUntil }
 
+// IsSparingDownlink reports whether the node is sparing, and has measured its downlink as slow.
+func (o *Overlay) IsSparingDownlink() bool {
+	return o.IsSparing() && o.Downlink().IsSlowerThan(narrowRate, o.now)
+}
+
 // wanted returns the size at which the view seeks and accepts no further neighbours.
 func (v *view) wanted() int {
 	if v.IsSparing() {

@@ -113,6 +113,11 @@ func (a *Access) FrameBytes(now time.Duration) int {
 
 func (a *Access) knowsRate(now time.Duration) bool { return a.rate > 0 && now < a.rateAt+rateMemory }
 
+// IsSlowerThan reports whether the link has lately been measured at less than a rate, in bytes per second.
+func (a *Access) IsSlowerThan(rate int64, now time.Duration) bool {
+	return a.knowsRate(now) && a.rate < rate
+}
+
 // timeout returns how long a peer may be silent while a frame of some size is due.
 func (a *Access) timeout(base time.Duration, bytes int, now time.Duration) time.Duration {
 	var expected time.Duration

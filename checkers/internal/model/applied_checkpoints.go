@@ -2,6 +2,7 @@ package model
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -16,18 +17,48 @@ type appliedCheckpoint struct {
 	from, until time.Duration
 }
 
+// earlyApplication is a host's admission of a Byzantine operation that no sample had shown yet.
+type earlyApplication struct {
+	host sim.HostID
+	life uint32
+	at   time.Duration
+}
+
 func (b *History) noteCheckpoint(e *sim.Event) {
-	o := b.LastNotedOp
-	if o == nil || o.Certificate == nil || e.Effect.(*step.Note).Kind != step.NoteApplied {
-		return
+	o, n := b.LastNotedOp, e.Effect.(*step.Note)
+	switch {
+	case n.Kind != step.NoteApplied:
+	case o == nil:
+		if b.appliedEarly == nil {
+			b.appliedEarly = map[decode.Key][]earlyApplication{}
+		}
+		b.appliedEarly[n.Op] = append(b.appliedEarly[n.Op], earlyApplication{e.Host, e.Life, e.Key.At})
+	case o.Certificate != nil:
+		if o.IsUpgrade() {
+			b.noteUpgrade(e, o)
+		}
+		b.addCertified(e.Host, o, e.Key.At)
 	}
-	if o.IsUpgrade() {
-		b.noteUpgrade(e, o)
+}
+
+// noteEarlyCheckpoint records who has applied an operation that has only now become known, if it is a certificate.
+func (b *History) noteEarlyCheckpoint(o *Operation) {
+	for _, x := range b.appliedEarly[o.ID] {
+		if o.Certificate != nil && x.life == b.Lives[x.host] {
+			b.addCertified(x.host, o, x.at)
+		}
 	}
+	delete(b.appliedEarly, o.ID)
+}
+
+// addCertified records that a host has had a certificate since a time of its current boot.
+func (b *History) addCertified(h sim.HostID, o *Operation, since time.Duration) {
 	if b.certified == nil {
 		b.certified = map[sim.HostID][]appliedCheckpoint{}
 	}
-	b.certified[e.Host] = append(b.certified[e.Host], appliedCheckpoint{o, e.Key.At, truth.Forever})
+	list := b.certified[h]
+	i := sort.Search(len(list), func(i int) bool { return list[i].from > since })
+	b.certified[h] = slices.Insert(list, i, appliedCheckpoint{o, since, truth.Forever})
 }
 
 // noteUpgrade makes an upgrade known before any sample shows it. A beacon signs in to vote.

@@ -60,8 +60,9 @@ type History struct {
 	device             map[sim.HostID]decode.Key    // the key that signed its saved operations
 	deviceSince        map[sim.HostID]time.Duration // when the first of them was saved
 	certified          map[sim.HostID][]appliedCheckpoint
-	applied            []appliedOps // by host
-	unresolved         []*Operation // signed by honest hosts, after an operation that no snapshot has shown
+	appliedEarly       map[decode.Key][]earlyApplication // by operation
+	applied            []appliedOps                      // by host
+	unresolved         []*Operation                      // signed by honest hosts, after an operation that no snapshot has shown
 	lacks              map[sim.HostID]Lacks
 	ownWrites          map[sim.HostID]*OwnWrites
 	Lives              map[sim.HostID]uint32
@@ -272,6 +273,9 @@ func (b *History) keep(o *Operation) {
 	b.decodeKeyFields(o)
 	if o.RefuseReason == "" && o.Header.Seq == 1 {
 		b.DeviceOwner[o.Chain.Device] = decode.ToKey(o.Header.Identity)
+	}
+	if o.RefuseReason == "" {
+		b.noteEarlyCheckpoint(o)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -66,8 +67,10 @@ func firstHeldAt(o *model.Operation) time.Duration {
 // stallExcuse returns why a checkpoint may have no successor, or nil.
 func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core container.Bitset, end sim.End) *report.Excuse {
 	canVote := func(m model.Voter) bool {
-		storedAt := c.voter(hostOf(m), s).storedAt
-		return storedAt > 0 && c.History.CanVote(hostOf(m), s.ID, storedAt, end.View) && !c.forgotTerm(hostOf(m), s, tip)
+		h := hostOf(m)
+		storedAt := c.voter(h, s).storedAt
+		hasVotes := storedAt > 0 && c.History.CanVote(h, s.ID, storedAt, end.View)
+		return hasVotes && !c.forgotTerm(h, s, tip) && !c.lostCertificate(h, s, tip)
 	}
 	isProven := func(x *model.Checkpoint) bool {
 		return slices.ContainsFunc(x.Certificates, func(o *model.Operation) bool { return core.Has(o.Index) })
@@ -92,6 +95,18 @@ func (c *Checker) forgotTerm(h sim.HostID, s *model.Space, tip *model.Checkpoint
 	_, err := c.History.CBOR.UnmarshalFirst(c.voter(h, s).record, &record)
 	forced := s.CheckpointByID(record.Forced)
 	return err == nil && c.bootedAt[h] > 0 && forced != nil && forced.Term > tip.CurrentTerm()
+}
+
+// lostCertificate reports whether a voter has voted above the tip's successor, whose certificate its damaged disk may have lost.
+// Others might have that certificate, so it must not vote for another.
+func (c *Checker) lostCertificate(h sim.HostID, s *model.Space, tip *model.Checkpoint) bool {
+	var record struct {
+		Votes struct {
+			Height uint64 `cbor:"1,keyasint"`
+		} `cbor:"2,keyasint"`
+	}
+	_, err := c.History.CBOR.UnmarshalFirst(c.voter(h, s).record, &record)
+	return err == nil && record.Votes.Height > tip.Height+1 && c.History.Truth.DiskDamaged(h, 0, truth.Forever)
 }
 
 // checkReturns checks that each voter that has lost its disk has stored a record since.

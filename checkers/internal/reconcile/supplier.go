@@ -164,9 +164,10 @@ func (r *Checker) checkSuppliedOps(e *sim.Event, h *hostState, l *link, f *decod
 	}
 	r.postponeOtherPulls(e, l)
 	r.props.supplyRate.Check()
-	logLength := 1 + len(h.admitted) // the genesis is in the log, but was never admitted
-	if limit := logLength * r.rateWindows(s, e.Key.At); s.ops > limit {
-		r.props.supplyRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", s.ops),
+	logLength := 1 + len(h.admitted)           // the genesis is in the log, but was never admitted
+	supplied := s.ops - l.secondCopies.Count() // the only copy of each of those may have answered a want
+	if limit := logLength * r.rateWindows(s, e.Key.At); supplied > limit {
+		r.props.supplyRate.Fail(report.On(e, e.Host, l.peer).Want("at most %d", limit).Got("%d", supplied),
 			"host %d, which has %d operations, supplied host %d with too many within %v",
 			e.Host, len(h.admitted), l.peer, e.Key.At-s.pulledAt[0])
 	}

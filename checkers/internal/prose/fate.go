@@ -70,7 +70,8 @@ func (l *Ledger) erasureOf(t *Token, f *Fate) *Write {
 		for _, c := range l.changes[groupOf(p.Element)] {
 			isMeanwhile := func(x UndoneRemoval) bool { return !c.precedes(x.Removal) && !x.Restoration.precedes(c.Write) }
 			isOwn := func(w *Write) bool { return l.UserOf(c.Identity) == l.UserOf(w.Identity) }
-			mayReach := depth == 0 || isOwn(t.Write) || slices.ContainsFunc(f.replacements, isOwn)
+			ownsOriginal := t.Places[0].Creation != nil && isOwn(t.Places[0].Creation)
+			mayReach := depth == 0 || ownsOriginal || isOwn(t.Write) || slices.ContainsFunc(f.replacements, isOwn)
 			mayFollow := func(r Removal) bool { return c.MayFollow(r.Write) }
 			wasDeleted := slices.ContainsFunc(f.Undone, isMeanwhile) || slices.ContainsFunc(f.Swept, mayFollow)
 			if c.effect == erases && mayReach && wasDeleted {

@@ -136,13 +136,16 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 			excuse = cmp.Or(excuse, d.props.excuses.beaconsUnreachable)
 		}
 		complete := container.CountFunc(p.Beacons, func(h sim.HostID) bool { return !dead(h) && len(d.lacking(h, s, from)) == 0 })
-		needsRepair := func(h sim.HostID) bool {
-			isKept := func(x *trackedOp) bool { return !d.isLostFor(owner, p.Beacons, x, v) }
-			return dead(h) || slices.ContainsFunc(d.lacking(h, s, from), isKept)
+		lacksOnly := func(isExcused func(*trackedOp) bool) bool {
+			isOwed := func(x *trackedOp) bool { return !isExcused(x) }
+			needsRepair := func(h sim.HostID) bool { return dead(h) || slices.ContainsFunc(d.lacking(h, s, from), isOwed) }
+			return complete < len(p.Beacons) && !slices.ContainsFunc(p.Beacons, needsRepair)
 		}
-		if complete < len(p.Beacons) && !slices.ContainsFunc(p.Beacons, needsRepair) {
-			excuse = cmp.Or(excuse, d.props.excuses.faultyHolders)
-		}
+		isLost := func(x *trackedOp) bool { return d.isLostFor(owner, p.Beacons, x, v) }
+		isOutOfReach := func(x *trackedOp) bool { return isLost(x) || isCutOff(x, p.Beacons, reachable) }
+		excuse = cmp.Or(excuse,
+			d.props.excuses.faultyHolders.If(lacksOnly(isLost)),
+			d.props.excuses.beaconsUnreachable.If(lacksOnly(isOutOfReach)))
 		isDelayed := func(h sim.HostID) bool {
 			peers := slices.DeleteFunc(slices.Concat(p.Beacons, s.Reserve.Spares), dead)
 			return dead(h) && d.unstalledTime(owner, peers, d.crashedAt[h], at) < at-from
@@ -180,6 +183,14 @@ func (d *Checker) lacking(h sim.HostID, s *truth.Space, before time.Duration) (o
 func (d *Checker) isLostFor(owner sim.HostID, beacons []sim.HostID, x *trackedOp, v sim.View) bool {
 	hasCopy := func(h sim.HostID) bool { return x.safe.Has(int(h)) }
 	return !hasCopy(owner) && !slices.ContainsFunc(beacons, hasCopy) && d.excuseForLoss(x, v) != nil
+}
+
+// isCutOff reports whether an operation is only on hosts that are neither reachable nor among some beacons. It has then become
+// durable under another placement, such as one that was forced behind a partition.
+func isCutOff(x *trackedOp, beacons []sim.HostID, reachable func(sim.HostID) bool) bool {
+	holders := x.safe.Members()
+	isNear := func(h int) bool { return reachable(sim.HostID(h)) || slices.Contains(beacons, sim.HostID(h)) }
+	return len(holders) > 0 && !slices.ContainsFunc(holders, isNear)
 }
 
 // unstalledTime returns for how long since some time the worst of a host's links to some peers was not stalled.

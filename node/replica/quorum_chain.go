@@ -47,7 +47,10 @@ func (q *Quorums) defers(r *round, beacon step.Addr, now time.Duration) bool {
 	if slices.ContainsFunc(q.rounds, isRefused) { // that round is not repeated before this one has ended
 		return false
 	}
-	return r.number%chainStride != 0 && slices.ContainsFunc(q.rounds, r.isImpliedBy)
+	isOfBacklog := func(later *round) bool { // a trickle of new writes would postpone this one again and again
+		return r.isImpliedBy(later) && (later.beganAt <= r.votes[i].answeredAt || len(r.space.unsent) > 0)
+	}
+	return r.number%chainStride != 0 && slices.ContainsFunc(q.rounds, isOfBacklog)
 }
 
 // isRefusedBy reports whether a beacon has answered a write round without naming all its operations, since it lacked their ancestors.

@@ -33,7 +33,8 @@ type round struct {
 	batch      []*pendingWrite // of the set
 	isHeld     bool            // a request waits for the window of a link that is not silent, or for the lead
 	number     int             // counts the write rounds of its space
-	isDeferred bool            // a beacon has been left out; see quorum_chain.go
+	beganAt    time.Duration
+	isDeferred bool // a beacon has been left out; see quorum_chain.go
 }
 
 // vote holds the last request to one beacon in a round, and its last answer.

@@ -34,14 +34,14 @@ func (q *Quorums) write(s *space, now time.Duration) {
 		batch := slices.Clone(s.unsent[:max(n, 1)])
 		s.unsent = s.unsent[len(batch):]
 		s.writes++
-		q.begin(q.writeRound(s, batch), now)
+		q.begin(q.writeRound(s, batch, now), now)
 	}
 }
 
 // writeRound returns the round that writes a batch. If it fails, the rest of the batch is queued again.
-func (q *Quorums) writeRound(s *space, batch []*pendingWrite) *round {
+func (q *Quorums) writeRound(s *space, batch []*pendingWrite, now time.Duration) *round {
 	s.begun++
-	r := &round{space: s, topic: wire.TopicOps, batch: batch, number: s.begun}
+	r := &round{space: s, topic: wire.TopicOps, batch: batch, number: s.begun, beganAt: now}
 	for _, p := range batch {
 		r.set = append(r.set, p.entry)
 	}

@@ -20,6 +20,8 @@ type bridge struct {
 	authors map[chainName]op.Key
 	tips    map[chainName]*op.Operation // the last copy of each chain
 	copies  map[op.ID]bool
+
+	headsBefore map[op.Key][]op.ID // the last revocation of each identity
 }
 
 type chainName struct {
@@ -31,7 +33,8 @@ func newBridge(inner *Node, source *journal.Log) bridge {
 	genesis := source.Op(0)
 	return bridge{
 		node: inner, log: inner.journal.Log(source.ID), tips: map[chainName]*op.Operation{}, copies: map[op.ID]bool{},
-		authors: map[chainName]op.Key{{genesis.Device, genesis.Incarnation}: genesis.Identity},
+		authors:     map[chainName]op.Key{{genesis.Device, genesis.Incarnation}: genesis.Identity},
+		headsBefore: map[op.Key][]op.ID{},
 	}
 }
 
@@ -64,7 +67,29 @@ func (b *bridge) hasParents(o *op.Operation) bool {
 	return !slices.ContainsFunc(o.Deps, lacks) && (o.Seq == 1 || !lacks(o.Prev))
 }
 
-// copyOf returns an operation with the heads as its parents. The copies of a chain form a chain of their own, which tip ends.
+// parentsFor returns the operations that a copy follows. Those are the heads, unless they would take away a right that the whole
+// journal found its author to have. The copy is then concurrent with the author's revocation, so that a key which it shares
+// is not lost.
+func (b *bridge) parentsFor(o *op.Operation, author op.Key) []op.ID {
+	earlier, isRevoked := b.headsBefore[author]
+	mayBringKey := o.IsRights() || o.Kind == op.KeysShare
+	if isRevoked && mayBringKey && !b.node.rights.May(b.log, author, &op.Draft{Kind: o.Kind, Args: o.Args}) {
+		return earlier
+	}
+	return b.log.Heads()
+}
+
+// noteRevocation records the heads before a revocation, for each identity that has a role to lose.
+func (b *bridge) noteRevocation(o *op.Operation) {
+	change, _ := op.ChangeOf(o.Kind, o.Args)
+	for _, who := range change.Who {
+		if b.node.rights.Role(b.log, who) >= op.Member {
+			b.headsBefore[who] = slices.Clone(b.log.Heads())
+		}
+	}
+}
+
+// copyOf returns an operation with other parents. The copies of a chain form a chain of their own, which tip ends.
 func (b *bridge) copyOf(o *op.Operation, author op.Key, tip *op.Operation) *op.Operation {
 	c := *o
 	c.Incarnation, c.Identity = ^o.Incarnation, author
@@ -72,7 +97,7 @@ func (b *bridge) copyOf(o *op.Operation, author op.Key, tip *op.Operation) *op.O
 	if tip != nil {
 		c.Seq, c.Prev, c.Clock = tip.Seq+1, tip.ID, tip.Clock
 	}
-	c.Deps = slices.DeleteFunc(slices.Clone(b.log.Heads()), func(id op.ID) bool { return id == c.Prev })
+	c.Deps = slices.DeleteFunc(slices.Clone(b.parentsFor(o, author)), func(id op.ID) bool { return id == c.Prev })
 	c.Deps = c.Deps[:min(len(c.Deps), op.MaxDeps)]
 	for _, id := range c.Deps {
 		parent, _ := b.log.Get(id)
@@ -89,6 +114,9 @@ func (b *bridge) copyOf(o *op.Operation, author op.Key, tip *op.Operation) *op.O
 
 func (b *bridge) admit(o *op.Operation) bool {
 	n := b.node
+	if o.Kind == op.RightsRevoke {
+		b.noteRevocation(o)
+	}
 	admitted := n.journal.ReceiveOpened(b.log, 0, o, n.out)
 	for _, e := range admitted {
 		n.apply(e, n.out)

@@ -4,7 +4,7 @@ find: "if !s.hasOtherSource(p) {"
 replace: "if p.link != nil {"
 also:
   - file: node/gossip/reconcile_supply.go
-    find: "x.unanswered == 0 || !x.isOnTrial && p.link.Upload().HasRoomForPack(s.now)"
+    find: "x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now)"
     replace: "x.unanswered < 4"
   - file: node/gossip/reconcile_supply.go
     find: "min(x.packLimit, path.FrameBytes(s.now))"

@@ -77,8 +77,7 @@ func (s *spaceSync) sendPacks(p *partner) {
 	p.renewWindow(s.now)
 	isTurnedAway := len(x.remaining) > 0 && s.turnsAway(p)
 	mayHaveMore := func() bool { return !isTurnedAway && p.opsServed < s.log.Count() }
-	awaitsAnswer := x.isOnTrial || s.now >= x.requestedAt+timing.LongestWait
-	hasRoom := func() bool { return x.unanswered == 0 || !awaitsAnswer && p.link.Upload().HasRoomForPack(s.now) }
+	hasRoom := func() bool { return x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now) }
 	for len(x.remaining) > 0 && mayHaveMore() && p.link.Roomy() && hasRoom() {
 		s.sendPack(p)
 	}
@@ -89,6 +88,11 @@ func (s *spaceSync) sendPacks(p *partner) {
 		x.isSending = false
 		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 	}
+}
+
+// awaitsResume reports whether no further pack may follow an unanswered one. A requester that has long been silent may have given up.
+func (x *pullSession) awaitsResume(now time.Duration) bool {
+	return x.isOnTrial || now >= x.requestedAt+timing.LongestWait
 }
 
 // sendPack sends the next entries in one frame.

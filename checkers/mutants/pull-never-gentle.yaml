@@ -4,6 +4,6 @@ find: |-
   x.packLimit = slowStartBytes
 replace: |-
   x.packLimit = max(x.packLimit, slowStartBytes)
-scenario: relay-rations
+scenario: checkers/mutants/scenarios/small-relay-rations.yaml
 caught_by: convergence
 silent: [policy, bounds]

@@ -4,5 +4,5 @@ find: "for len(p.queues[k]) > 0 && p.Link.Roomy() &&"
 replace: "for len(p.queues[k]) > 0 && p.Link.Roomy() && b.announceAt <= b.now &&"
 scenario: calm-gossip
 caught_by: assertions
-says: delivery p50
+says: delivery p90
 silent: [convergence, delivery, durability]

@@ -77,7 +77,9 @@ func (s *spaceSync) sendPacks(p *partner) {
 	p.renewWindow(s.now)
 	isTurnedAway := len(x.remaining) > 0 && s.turnsAway(p)
 	mayHaveMore := func() bool { return !isTurnedAway && p.opsServed < s.log.Count() }
-	hasRoom := func() bool { return x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now) }
+	hasRoom := func() bool {
+		return x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now)
+	}
 	for len(x.remaining) > 0 && mayHaveMore() && p.link.Roomy() && hasRoom() {
 		s.sendPack(p)
 	}

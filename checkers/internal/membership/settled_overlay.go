@@ -188,7 +188,7 @@ func (o *Overlay) anyMaySpare(at time.Duration) bool {
 // not each lost a neighbour in every cycle.
 func (o *Overlay) checkStability(at time.Duration, views int) {
 	p, since := o.props.stableViews, o.settledAt
-	limit := (views + o.truth.Views.Active) * int(1+(at-since)/o.truth.Views.Cycle)
+	limit := func() int { return (views + o.truth.Views.Active) * int(1+(at-since)/o.truth.Views.Cycle) }
 	switch {
 	case slices.ContainsFunc(o.truth.Hosts, func(h truth.Host) bool { return !h.Honest && len(h.Spaces) > 0 }):
 		p.Skip("Byzantine hosts")
@@ -196,12 +196,12 @@ func (o *Overlay) checkStability(at time.Duration, views int) {
 		p.Skip(skipUnsettled)
 	case !o.truth.AllWorkDuring(truth.Gossip, since, at):
 		p.Skip(skipFault)
-	case o.removals > limit && o.anyMaySpare(since): // the others swap neighbours with it once it stops
+	case o.removals > limit() && o.anyMaySpare(since): // the others swap neighbours with it once it stops
 		p.Skip(skipSparing)
 	default:
 		p.Check()
-		if o.removals > limit {
-			p.Fail(report.At(at).Want("at most %d removals", limit).Got("%d", o.removals),
+		if o.removals > limit() {
+			p.Fail(report.At(at).Want("at most %d removals", limit()).Got("%d", o.removals),
 				"%d active views kept losing neighbours during %v without faults", views, at-since)
 		}
 	}

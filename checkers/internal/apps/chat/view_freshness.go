@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -123,7 +124,7 @@ func (c *oracle) checkViewFreshness(f *apps.Facts, end sim.End) {
 // the message. A release without private operations has no key for those.
 func (c *oracle) couldRead(u pendingRefresh) bool {
 	set := cmp.Or(u.applied.OpSet(), &model.OpSet{})
-	readsPrivate := truth.ReleaseIn(c.History.Truth.Host(u.view.Host), u.view.Life).Schema >= model.PrivateSchema
+	readsPrivate := truth.Speaks(c.History.Truth.Host(u.view.Host), feature.PrivateRooms.Release(), u.view.Life)
 	unreadable := func(o *model.Operation) bool {
 		return !c.History.CanRead(set.Members, u.view.Identity, o) || o.Private() && !readsPrivate
 	}

@@ -36,6 +36,7 @@ type Checker struct {
 
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
+	lastPayloadAt []time.Duration // by host: when an operation last gained or lost a payload
 	recent        [][]recentOp    // by host
 	wallOffset    []time.Duration // by host: its wall clock minus the simulated time, at its last event
 	lastSampleAt  time.Duration
@@ -88,6 +89,7 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		bootedAt:       map[sim.HostID]time.Duration{},
 		wallOffset:     make([]time.Duration, len(h.Truth.Hosts)+1),
 		lastAppliedAt:  make([]time.Duration, len(h.Truth.Hosts)+1),
+		lastPayloadAt:  make([]time.Duration, len(h.Truth.Hosts)+1),
 		recent:         make([][]recentOp, len(h.Truth.Hosts)+1),
 		invalidChecked: map[decode.Key]bool{},
 		latestSaved:    map[replicaID]savedOp{},
@@ -138,6 +140,7 @@ func (c *Checker) Observe(e *sim.Event) {
 	case sim.OnNote:
 		switch n := e.Effect.(*step.Note); n.Kind {
 		case step.NotePayloads:
+			c.lastPayloadAt[e.Host] = e.Key.At
 			c.recordPayloads(e, c.History.LastNotedOp)
 		case step.NoteApplied:
 			o := c.History.LastNotedOp

@@ -24,7 +24,7 @@ func (c *Checker) checkFinalViews(s *model.Snapshot, end sim.End) {
 	subscriptions := c.activeSubscriptions()
 	for _, k := range s.Replicas {
 		due := subscriptions[replicaID{k.Host, k.Space.ID}]
-		if c.lastAppliedAt[k.Host]+model.ViewRefreshDelay > end.At {
+		if max(c.lastAppliedAt[k.Host], c.lastPayloadAt[k.Host])+model.ViewRefreshDelay > end.At {
 			projected, others := c.splitSubscriptions(due)
 			c.checkRecentViews(s.At, k, projected)
 			c.checkLaggingViews(s.At, k, others)
@@ -55,7 +55,12 @@ func (c *Checker) checkSampledViews(s *model.Snapshot, v sim.View) {
 				return c.History.RefreshDeadline(k.Host, signedIn) <= s.At
 			}
 			quiet := c.History.RefreshDeadline(k.Host, c.lastAppliedAt[k.Host]) <= s.At
+			payloadAt := c.lastPayloadAt[k.Host]
+			showsPayloads := payloadAt == 0 || c.History.RefreshDeadline(k.Host, payloadAt) <= s.At
 			current := func(r *model.Request) bool {
+				if !showsPayloads {
+					return false
+				}
 				if c.projectionOf(r) != nil { // most operations leave such a view as it is, so it gets no reply
 					return settled(r) && (r.OpsKnown == k.Set.Size() || quiet)
 				}

@@ -106,6 +106,8 @@ func doubleVoters() Scenario {
 func rivalCheckpoints() Scenario {
 	s := withOwnerOnWatch(withVoters("rival-checkpoints", "One of three voters votes twice, which a quorum of two cannot tolerate. Nodes must report the conflict, and agree."))
 	s.Groups[len(s.Groups)-1].Liar = &Liar{Spec: &byzantine.DoubleVoter{}}
+	s.Duration = 90 * time.Second // only some second votes make a conflict, and the owner needs time to see the stall
+	s.Work[1] = Work{Spec: &workload.Finality{Groups: []string{"people"}, Operations: 90, Force: []string{"owners"}}}
 	s.Assert = []script.Assertion{
 		{Name: "reported", Sometimes: "true", Groups: []string{"owners"}, View: "view_finality", Field: "conflict", Equals: true},
 		{Name: "forced", Metric: "checkpoints forced", AtLeast: 1},

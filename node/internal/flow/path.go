@@ -45,6 +45,7 @@ type Path struct {
 	closed  bool
 
 	pushed     pushed
+	burst      burst
 	lastSentAt time.Duration // of a request
 
 	window     int  // bytes that may be in flight
@@ -122,6 +123,9 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 		least = min(least, max(promptDelay, p.access.leastDelay()))
 	}
 	p.fitWindow(r.ahead, delay, least)
+	if key.Kind == Pack {
+		p.fitWindowToBurst(&r, delay, least, now)
+	}
 	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: max(delay-least-p.rampTime(&r), 0), isFirst: isFirst})
 	return true
 }

@@ -1,6 +1,8 @@
 # A phone with an uplink of 64 kbit/s has twelve neighbours, whose upkeep would take half of it. Its backlog goes to beacons.
+# It is close to its bound: failing-plans/late-phone-among-twelve-neighbours is the same with another luck.
 lgos-sim-plan: 1
 seed: 2988795834750309
+luck: 2
 nodes: 21
 device: ""
 set:

@@ -62,6 +62,9 @@ try {
   assert.equal(await page.locator('#host-h').textContent(), `Host ${host}`);
   assert.match(await page.locator('#outcome').textContent(), /^failed as expected$/);
   assert.match(await page.locator('#timeline svg').getAttribute('aria-label'), /compute\/correct-result fails at /);
+  await page.locator('#lanes-status', {hasText: 'messages between'}).waitFor();
+  const diagram = await page.locator('#lanes').boundingBox();
+  assert.ok(diagram.width > 400 && diagram.height > 200, `the message diagram has no room: ${JSON.stringify(diagram)}`);
   const start = await fragment();
   await followCompute(page);
   await page.goBack();

@@ -50,7 +50,7 @@ func buildWithMutants(t *testing.T, names ...string) (binary string, mutants []s
 func TestCIPageLeadsToExplanations(t *testing.T) {
 	slow.Skip(t)
 	pagetest.Require(t)
-	binary, mutants := buildWithMutants(t, "crdt-register-tie-by-arrival", "journal-judges-bodies-alone", "compute-quorum-one-less")
+	binary, mutants := buildWithMutants(t, "crdt-register-first-writer", "journal-judges-bodies-alone", "compute-quorum-one-less")
 	work := scratchClone{t, t.TempDir()} // only a folder to run in
 	work.write("good.yaml", tinyScenario)
 	var checkers []string

@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
+	"testing/synctest"
 	"time"
 
 	pubsub "github.com/libp2p/go-libp2p-pubsub"
@@ -45,6 +46,7 @@ func Replay(w *Workload, matched bool) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	synctest.Wait() // a host's identify service misses the protocols that are added before its goroutine runs
 	n := len(w.Messages)
 	r := &replay{overlay: o, workload: w, matched: matched, topics: make([]*pubsub.Topic, len(w.Hosts)),
 		result: Result{Delays: make([][]float64, n), Copies: make([]int, n), Bytes: make([]int, n)}}

@@ -25,8 +25,8 @@ export const isolated = process.env.LGOS_ISOLATED === '1';
 /** For anything to happen, in milliseconds. It allows for a machine that is very busy. */
 export const deadline = Number(process.env.LGOS_DEADLINE ?? 180_000);
 
-// Chromium reads only the last --disable-features, so this list replaces that of playwright-core. It must keep RenderDocument:
-// with that feature, Chromium 156 can crash when it detaches a DevTools session from a page that reloads.
+// Chromium reads only the last --disable-features, so this list replaces that of playwright-core. RenderDocument must stay
+// disabled: with it, Chromium 156 can crash when it detaches a DevTools session from a page that reloads.
 const unusedFeatures = 'RenderDocument,MediaRouter,Translate,OptimizationHints,WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,SpareRendererForSitePerProcess';
 const webRTCOnLoopback = ['--allow-loopback-in-peer-connection', '--use-fake-ui-for-media-stream', `--disable-features=WebRtcHideLocalIpsWithMdns,${unusedFeatures}`];
 

@@ -36,6 +36,13 @@ func TestVersion4KeepsItsRecipes(t *testing.T) {
 	compareWithGolden(t, file, want, hashPlans(t, 4, want))
 }
 
+// TestVersion5KeepsItsRecipes does the same for v0.6.
+func TestVersion5KeepsItsRecipes(t *testing.T) {
+	const file = "testdata/version5-recipes.txt"
+	want := slow.Cases(t, 7, readGolden(t, file))
+	compareWithGolden(t, file, want, hashPlans(t, 5, want))
+}
+
 // hashPlans returns the recipe with which each golden line begins, followed by the hash of its plan.
 func hashPlans(t *testing.T, generator int, golden []string) (lines []string) {
 	swarm := search.Swarm{Seed: 1, Generator: generator}
@@ -71,7 +78,7 @@ func TestVersion2KeepsItsRequests(t *testing.T) {
 	compareWithGolden(t, file, readGolden(t, file), hashRequests(wire.V5))
 }
 
-// TestVersion3KeepsItsRequests also covers version 4, which has the same node release.
+// TestVersion3KeepsItsRequests also covers versions 4 and 5, which have the same node release.
 func TestVersion3KeepsItsRequests(t *testing.T) {
 	const file = "testdata/version3-requests.txt"
 	compareWithGolden(t, file, readGolden(t, file), hashRequests(wire.V6))

@@ -177,7 +177,7 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	defer os.RemoveAll(dir)
 	f.comparing(dir)
 	if f.base != "" {
-		f.Base = func(ctx context.Context) (*search.Predecessor, error) { return predecessor(ctx, "--base", f.base, dir) }
+		f.Base = func(ctx context.Context) (*search.Predecessor, error) { return basePredecessor(ctx, f.base, dir) }
 	}
 	f.Context = cmd.Context()
 	swept := args

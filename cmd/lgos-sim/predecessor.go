@@ -118,3 +118,14 @@ func parting(ctx context.Context, t *target, other string, set scenarios.Setting
 	}
 	return &r.Verdicts[0], nil
 }
+
+// basePredecessor returns the build of --base. For a branch that has gone on, that is the commit at which HEAD has left it: a bug
+// that the branch has fixed since is not HEAD's.
+func basePredecessor(ctx context.Context, base, dir string) (*search.Predecessor, error) {
+	tip, _ := gitrepo.Resolve(ctx, "", base)
+	fork, err := gitrepo.ForkPoint(ctx, "", base)
+	if err == nil && fork != tip && !exists(base) {
+		base = fork
+	}
+	return predecessor(ctx, "--base", base, dir)
+}

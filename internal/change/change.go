@@ -6,20 +6,19 @@ import (
 	"errors"
 	"fmt"
 	"go/token"
-	"io/fs"
 	"maps"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/change/probe"
 )
 
-// Sources has the text of Go files, by their paths in the module.
-type Sources map[string][]byte
-
 // Change is the difference between two versions of the node, as far as a run can execute it.
 type Change struct {
 	Blocks []Block // the index is the number of the block's probe
 	Lines  []Line  // sorted by file and number
+
+	// Unaimed describes the edits that have no block, each as a file with a remark.
+	Unaimed []string
 
 	Before, After Sources
 
@@ -41,41 +40,35 @@ type Line struct {
 	Blocks []int
 }
 
-// Read returns the sources of the node in a module.
-func Read(module fs.FS) (Sources, error) {
-	sources := Sources{}
-	err := fs.WalkDir(module, nodeFolder, func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || !IsSimulated(name) {
-			return err
-		}
-		sources[name], err = fs.ReadFile(module, name)
-		return err
-	})
-	return sources, err
-}
-
 // Between compares two complete versions of the node. Comments, layout, and moves within a package are no change. A deleted
-// line counts as the block around it, and a changed constant or package variable as its uses.
+// line counts as the block around it, and a changed constant, package variable, type or field as its uses.
 func Between(before, after Sources) (*Change, error) {
 	c := &Change{Before: before, After: after}
-	f := finder{change: c, numbers: map[place]int{}, lines: map[lineKey][]int{}, values: map[valueKey][]lineKey{}}
+	f := finder{change: c, numbers: map[place]int{}, lines: map[lineKey][]int{}, names: map[nameKey][]lineKey{}}
 	for _, name := range slices.Sorted(maps.Keys(after)) {
+		if !isGoSource(name) {
+			continue
+		}
 		parsed, err := parse(name, after[name])
 		if err != nil {
 			return nil, err
 		}
 		c.files = append(c.files, parsed)
 	}
-	earlier := earlierDeclarations(before, after)
+	edited := editedFiles(before, after)
+	f.earlier = declarationsByName(edited)
 	for _, file := range c.files {
 		if slices.Equal(before[file.name], file.text) {
 			continue
 		}
 		for _, d := range file.declarations {
-			f.compare(d, earlier[d.name])
+			f.compare(d)
 		}
 	}
-	f.followValues()
+	f.followNames()
+	f.findUnused()
+	f.findUnaimed(edited)
+	c.Unaimed = f.unaimedTexts()
 	if len(c.Blocks) > probe.Max {
 		return nil, fmt.Errorf("%d blocks have changed, and at most %d can be probed", len(c.Blocks), probe.Max)
 	}
@@ -87,22 +80,28 @@ func Between(before, after Sources) (*Change, error) {
 	return c, nil
 }
 
-// ErrNone means that no statement of the node differs.
+// ErrNone means that nothing differs of what the node is built from.
 var ErrNone = errors.New("no code of the node has changed")
 
-// earlierDeclarations returns the declarations of the files that were edited or removed. A package can have several of one
-// name, such as init. A file that did not parse has none.
-func earlierDeclarations(before, after Sources) map[string][]*declaration {
-	all := map[string][]*declaration{}
+// editedFiles returns the earlier versions of the Go files that were edited or removed, if they parse.
+func editedFiles(before, after Sources) (files []*file) {
 	for _, name := range slices.Sorted(maps.Keys(before)) {
-		if slices.Equal(before[name], after[name]) {
+		if slices.Equal(before[name], after[name]) || !isGoSource(name) {
 			continue
 		}
 		parsed, err := parse(name, before[name])
-		if err != nil {
-			continue
+		if err == nil {
+			files = append(files, parsed)
 		}
-		for _, d := range parsed.declarations {
+	}
+	return files
+}
+
+// declarationsByName groups the declarations of some files. A package can have several of one name, such as init.
+func declarationsByName(files []*file) map[string][]*declaration {
+	all := map[string][]*declaration{}
+	for _, f := range files {
+		for _, d := range f.declarations {
 			all[d.name] = append(all[d.name], d)
 		}
 	}
@@ -114,7 +113,10 @@ type finder struct {
 	change  *Change
 	numbers map[place]int // of the blocks
 	lines   map[lineKey][]int
-	values  map[valueKey][]lineKey // the changed constants and variables, each with the lines that changed it
+	earlier map[string][]*declaration // those of the edited files
+	names   map[nameKey][]lineKey     // the changed names, each with the lines that changed it
+	outside []outsideEdit
+	unaimed []unaimedEdit
 }
 
 type place struct {
@@ -128,11 +130,12 @@ type lineKey struct {
 }
 
 // compare adds what differs between a declaration and its earlier versions.
-func (f *finder) compare(d *declaration, earlier []*declaration) {
+func (f *finder) compare(d *declaration) {
+	earlier := f.earlier[d.name]
 	for _, e := range d.editsSince(earlier) {
 		line := lineKey{d.file.name, e.line}
 		if !f.addAt(d, e.at, line) {
-			f.addValues(d, line)
+			f.addOutside(d, e, earlier)
 		}
 	}
 }

@@ -7,45 +7,47 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 
 	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
 )
 
-// Since returns the change from a git revision to the files in the module's folder, whether git tracks them or not. It reads
-// only git's objects, and so leaves the index alone.
+// Since returns the change to the files in the module's folder, whether git tracks them or not. It begins at the merge base of HEAD
+// and a revision, so that commits which only the revision has do not count. It reads only git's objects, and so leaves the index alone.
 func Since(ctx context.Context, root, revision string) (*Change, error) {
-	before, err := readRevision(ctx, root, revision)
+	commit, err := gitrepo.ForkPoint(ctx, root, revision)
+	if err != nil {
+		return nil, fmt.Errorf("%s is not a revision of a git repository in %s: %w", revision, root, err)
+	}
+	before, err := readNode(commitTree{ctx, root, commit})
 	if err != nil {
 		return nil, err
 	}
-	after, err := Read(os.DirFS(root))
+	after, err := Read(root)
 	if err != nil {
 		return nil, err
 	}
 	c, err := Between(before, after)
-	if err == nil && len(c.Lines) == 0 {
-		return nil, fmt.Errorf("%w since %s", ErrNone, revision)
+	switch {
+	case err != nil || len(c.Lines) > 0:
+		return c, err
+	case len(c.Unaimed) > 0:
+		return nil, fmt.Errorf("the search cannot aim at what has changed since %s, so only an undirected one can test it: %s", revision, c.UnaimedText())
 	}
-	return c, err
+	return nil, fmt.Errorf("%w since %s", ErrNone, revision)
 }
 
-// Commit returns the hash of the commit that a revision or a release names.
-func Commit(ctx context.Context, root, revision string) (string, error) {
-	commit, err := gitrepo.Resolve(ctx, root, revision)
-	if err != nil {
-		return "", fmt.Errorf("%s is not a revision of a git repository in %s: %w", revision, root, err)
-	}
-	return commit, nil
+// commitTree is the module as a commit has it.
+type commitTree struct {
+	ctx          context.Context
+	root, commit string
 }
 
-// readRevision returns the sources of the node in a revision.
-func readRevision(ctx context.Context, root, revision string) (Sources, error) {
-	commit, err := Commit(ctx, root, revision)
-	if err != nil {
+func (t commitTree) read(top string, wanted func(string) bool) (Sources, error) {
+	listed, err := git(t.ctx, t.root, "ls-tree", t.commit, "--", top)
+	if err != nil || len(listed) == 0 {
 		return nil, err
 	}
-	out, err := git(ctx, root, "archive", "--format=tar", commit, nodeFolder)
+	out, err := git(t.ctx, t.root, "archive", "--format=tar", t.commit, "--", top)
 	if err != nil {
 		return nil, err
 	}
@@ -55,11 +57,11 @@ func readRevision(ctx context.Context, root, revision string) (Sources, error) {
 		if errors.Is(err, io.EOF) {
 			return sources, nil
 		}
-		if err == nil && IsSimulated(header.Name) {
+		if err == nil && header.Typeflag == tar.TypeReg && wanted(header.Name) {
 			sources[header.Name], err = io.ReadAll(archive)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("git archive %s: %w", revision, err)
+			return nil, fmt.Errorf("git archive %s: %w", t.commit, err)
 		}
 	}
 }

@@ -62,6 +62,8 @@ func tokensOf(lines []sourceLine) (texts []string) {
 type edit struct {
 	line int
 	at   token.Pos
+
+	deletion bool
 }
 
 // editsSince compares a declaration with the earlier ones of its name.
@@ -85,12 +87,12 @@ func (d *declaration) editsSince(earlier []*declaration) (edits []edit) {
 		known := len(edits)
 		for _, line := range lines[op.J1:op.J2] {
 			if line.first.IsValid() {
-				edits = append(edits, edit{line.number, line.first})
+				edits = append(edits, edit{line: line.number, at: line.first})
 			}
 		}
 		if len(edits) == known && op.Tag != 'i' {
 			before, after := lines[max(op.J1-1, 0)], lines[min(op.J1, len(lines)-1)]
-			edits = append(edits, edit{after.number, before.end})
+			edits = append(edits, edit{line: after.number, at: before.end, deletion: true})
 		}
 	}
 	return edits

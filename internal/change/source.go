@@ -9,24 +9,6 @@ import (
 	"strings"
 )
 
-const nodeFolder = "node"
-
-// IsSimulated reports whether a file is a part of the node that the simulator runs.
-func IsSimulated(name string) bool {
-	switch {
-	case !strings.HasPrefix(name, nodeFolder+"/"), !strings.HasSuffix(name, ".go"), strings.HasSuffix(name, "_test.go"):
-		return false
-	case strings.HasPrefix(name, nodeFolder+"/browser/"):
-		return false
-	}
-	for _, ignoredByGo := range []string{"/testdata/", "/.", "/_"} {
-		if strings.Contains(name, ignoredByGo) {
-			return false
-		}
-	}
-	return true
-}
-
 // file is a parsed source file.
 type file struct {
 	name         string
@@ -38,7 +20,7 @@ type file struct {
 
 func (f *file) folder() string { return path.Dir(f.name) }
 
-// declaration is a function, or one specification of constants or variables at package level.
+// declaration is a function, or one specification of a type, constants or variables at package level.
 type declaration struct {
 	name string // as Block.Function
 	file *file
@@ -48,6 +30,11 @@ type declaration struct {
 	implied  string
 	repeated []ast.Expr
 }
+
+// shortName returns its name without the package's folder.
+func (d *declaration) shortName() string { return strings.TrimPrefix(d.name, d.file.folder()+".") }
+
+func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
 
 func parse(name string, text []byte) (*file, error) {
 	set := token.NewFileSet()
@@ -61,7 +48,7 @@ func parse(name string, text []byte) (*file, error) {
 		case *ast.FuncDecl:
 			f.declare(functionName(d), d)
 		case *ast.GenDecl:
-			f.declareValues(d)
+			f.declareGroup(d)
 		}
 	}
 	return f, nil
@@ -73,12 +60,15 @@ func (f *file) declare(name string, node ast.Node) *declaration {
 	return d
 }
 
-func (f *file) declareValues(group *ast.GenDecl) {
+func (f *file) declareGroup(group *ast.GenDecl) {
 	var values []ast.Expr
 	for i, spec := range group.Specs {
+		if spec, isType := spec.(*ast.TypeSpec); isType {
+			f.declare(spec.Name.Name, spec)
+		}
 		spec, ok := spec.(*ast.ValueSpec)
 		if !ok {
-			return
+			continue
 		}
 		d := f.declare(spec.Names[0].Name, spec)
 		if group.Tok != token.CONST {

@@ -34,8 +34,11 @@ func Command(ctx context.Context, dir string, args ...string) *exec.Cmd {
 }
 
 // Resolve returns the hash of the commit that a name stands for: a revision, or else a release such as v0.4, for which a clone
-// has no tag. The error says what to do, and does not repeat the name.
+// has no tag. "REV..." is the ForkPoint of REV. The error says what to do, and does not repeat the name.
 func Resolve(ctx context.Context, dir, name string) (string, error) {
+	if strings.Contains(name, "...") {
+		return ForkPoint(ctx, dir, name)
+	}
 	hash, err := commitOf(ctx, dir, name)
 	if err == nil {
 		return hash, nil
@@ -50,6 +53,27 @@ func Resolve(ctx context.Context, dir, name string) (string, error) {
 		return "", whyMissing(ctx, dir, fmt.Sprintf("the repository lacks commit %s of that release; run this in a clone of lgos-sim", releases[i].Commit))
 	}
 	return hash, nil
+}
+
+// ForkPoint returns the hash of the commit at which HEAD's history leaves that of a name: their merge base. As in git diff, the name
+// may end in "..." or "...HEAD". Without the dots it stands for its own commit if git knows no merge base, as in a shallow clone.
+func ForkPoint(ctx context.Context, dir, name string) (string, error) {
+	revision, other, dotted := strings.Cut(name, "...")
+	if other != "" && other != "HEAD" {
+		return "", fmt.Errorf("a change ends at the working folder: write %s", revision)
+	}
+	commit, err := Resolve(ctx, dir, revision)
+	if err != nil {
+		return "", err
+	}
+	base, err := Command(ctx, dir, "merge-base", commit, "HEAD").Output()
+	switch {
+	case err == nil:
+		return strings.TrimSpace(string(base)), nil
+	case dotted:
+		return "", whyMissing(ctx, dir, "it has no commit in common with HEAD")
+	}
+	return commit, nil
 }
 
 func commitOf(ctx context.Context, dir, revision string) (string, error) {

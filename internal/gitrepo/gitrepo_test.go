@@ -42,6 +42,24 @@ func TestResolveTakesReleases(t *testing.T) {
 	}
 }
 
+func TestForkPoint(t *testing.T) {
+	dir := newRepository(t)
+	first, theirs := git(t, dir, "rev-parse", "HEAD~1"), git(t, dir, "rev-parse", "HEAD")
+	git(t, dir, "checkout", "-q", "-b", "mine", first)
+	git(t, dir, "commit", "-q", "--allow-empty", "-m", "mine")
+	if got, err := Resolve(t.Context(), dir, theirs+"..."); got != first {
+		t.Errorf("want the merge base %s, got %s, %v", first, got, err)
+	}
+	git(t, dir, "checkout", "-q", "--orphan", "unrelated")
+	git(t, dir, "commit", "-q", "--allow-empty", "-m", "unrelated")
+	if got, err := ForkPoint(t.Context(), dir, theirs); got != theirs {
+		t.Errorf("without a merge base, want the commit %s, got %s, %v", theirs, got, err)
+	}
+	if got, err := ForkPoint(t.Context(), dir, theirs+"..."); err == nil {
+		t.Errorf("the merge base of unrelated commits is %s", got)
+	}
+}
+
 func TestResolveSaysWhatToDo(t *testing.T) {
 	full, shallow, none := newRepository(t), t.TempDir(), t.TempDir()
 	t.Setenv("GIT_CEILING_DIRECTORIES", filepath.Dir(none))

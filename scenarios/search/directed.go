@@ -71,6 +71,9 @@ func buildDirector(w *mutantBuilder, o DirectedOptions) (*Director, error) {
 		return nil, err
 	}
 	d := newDirector(o, c)
+	if len(c.Unaimed) > 0 {
+		d.say("the search cannot aim at these changes: %s", c.UnaimedText())
+	}
 	d.functions, d.temp = functions, w.temp
 	d.children.Binary = filepath.Join(w.temp, "probed.exe") // Windows needs the suffix
 	flags := []string{"-ldflags", "-s -w"}
@@ -105,7 +108,7 @@ func instrument(ctx context.Context, root, since string) (c *change.Change, func
 		}
 		return c, nil, c.Overlay(), nil
 	}
-	node, err := change.Read(os.DirFS(root))
+	node, err := change.Read(root)
 	if err != nil {
 		return nil, nil, nil, err
 	}

@@ -15,14 +15,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// A corpus is a folder with one index for each search that has filled it. An index has only recipes, and a directed search makes
+// A corpus is a folder with one index for each generator, size and seed that has filled it. An index has only recipes, and a directed search makes
 // each run again before it believes anything of it. So a stale or damaged one costs only time.
 const (
 	indexVersion = 1
 	indexPattern = "reach-*.json"
 
 	maxIndexes     = 30     // in a folder; the oldest go
-	maxIndexedRuns = 20_000 // in an index
+	maxIndexedRuns = 20_000 // in an index; the oldest go
 	maxSuggestions = 200    // for one search
 )
 
@@ -43,6 +43,8 @@ type indexedRun struct {
 
 	seed uint64
 }
+
+func (r indexedRun) reached(function int) bool { return r.Reached[function/8]>>(function%8)&1 == 1 }
 
 // parseIndex reads an index. An error names the field.
 func parseIndex(text []byte) (*reachIndex, error) {
@@ -71,7 +73,7 @@ func parseIndex(text []byte) (*reachIndex, error) {
 func (x *reachIndex) reaching(function string) (runs []indexedRun) {
 	i := slices.Index(x.Functions, function)
 	for _, run := range x.Runs {
-		if i >= 0 && run.Reached[i/8]>>(i%8)&1 == 1 {
+		if i >= 0 && run.reached(i) {
 			runs = append(runs, run)
 		}
 	}
@@ -80,10 +82,16 @@ func (x *reachIndex) reaching(function string) (runs []indexedRun) {
 
 // readCorpus returns the indexes whose recipes this search can use.
 func (d *Director) readCorpus() (list []*reachIndex) {
-	if d.o.Corpus == "" || d.o.Since == "" {
+	if d.o.Corpus == "" {
 		return nil
 	}
 	files, _ := filename.Glob(d.o.Corpus, indexPattern) // the folder need not exist yet
+	fills := d.o.Since == ""
+	if fills {
+		files = slices.DeleteFunc(files, func(file string) bool { return filepath.Base(file) != d.indexName() })
+	} else if len(files) == 0 {
+		d.say("the corpus %s %s, so the search has no suggestions", d.o.Corpus, whyEmpty(d.o.Corpus))
+	}
 	for _, file := range files {
 		var x *reachIndex
 		text, err := bounded.ReadRegular(file, bounded.Limit{Bytes: 256 << 20, Of: "an index of a corpus"})
@@ -97,7 +105,47 @@ func (d *Director) readCorpus() (list []*reachIndex) {
 			list = append(list, x)
 		}
 	}
+	if !fills && len(files) > 0 && len(list) == 0 {
+		d.say("the corpus %s has no runs of this generator and size, so the search has no suggestions", d.o.Corpus)
+	}
 	return list
+}
+
+func whyEmpty(corpus string) string {
+	_, err := os.ReadDir(corpus)
+	switch {
+	case errors.Is(err, os.ErrNotExist):
+		return "does not exist"
+	case err != nil:
+		return fmt.Sprintf("cannot be read (%v)", errors.Unwrap(err))
+	}
+	return "is empty"
+}
+
+// indexName returns the name of the file that this search fills.
+func (d *Director) indexName() string {
+	return fmt.Sprintf("reach-%d-%d-%d.json", d.o.Generator, d.o.Nodes, d.o.Seed)
+}
+
+// runsFor returns the runs with a bit for each of some other functions, as those of a later node.
+func (x *reachIndex) runsFor(functions []string) []indexedRun {
+	if slices.Equal(x.Functions, functions) {
+		return x.Runs
+	}
+	places := map[string]int{}
+	for i, function := range functions {
+		places[function] = i
+	}
+	runs := slices.Clone(x.Runs)
+	for n, run := range x.Runs {
+		runs[n].Reached = make([]byte, (len(functions)+7)/8)
+		for i, function := range x.Functions {
+			if place, exists := places[function]; exists && run.reached(i) {
+				runs[n].Reached[place/8] |= 1 << (place % 8)
+			}
+		}
+	}
+	return runs
 }
 
 // firstUnindexed returns the number of the first run of a seed that is beyond the indexes.
@@ -113,7 +161,7 @@ func firstUnindexed(indexes []*reachIndex, seed uint64) (n int) {
 // suggestions returns the runs of the corpus that have reached changed functions. The functions take turns, the rarest first, and
 // each offers its cheapest runs first.
 func (d *Director) suggestions(indexes []*reachIndex) (list []indexedRun) {
-	if len(indexes) == 0 {
+	if len(indexes) == 0 || d.o.Since == "" {
 		return nil
 	}
 	var offers [][]indexedRun
@@ -146,12 +194,17 @@ func (d *Director) suggestions(indexes []*reachIndex) (list []indexedRun) {
 	return list
 }
 
-// saveCorpus writes the index of this search, if it has filled one.
-func (d *Director) saveCorpus(runs []indexedRun) error {
-	if len(runs) == 0 {
+// saveCorpus writes the index of this search if it has added runs, after those that the index had.
+func (d *Director) saveCorpus(earlier []*reachIndex, added []indexedRun) error {
+	if len(added) == 0 {
 		return nil
 	}
-	runs = runs[:min(len(runs), maxIndexedRuns)]
+	var runs []indexedRun
+	for _, x := range earlier {
+		runs = append(runs, x.runsFor(d.functions)...)
+	}
+	runs = append(runs, added...)
+	runs = runs[max(0, len(runs)-maxIndexedRuns):]
 	x := reachIndex{Version: indexVersion, Generator: d.o.Generator, Seed: d.o.Seed, Nodes: d.o.Nodes, Functions: d.functions, Runs: runs}
 	text, err := json.Marshal(x)
 	if err != nil {
@@ -159,10 +212,11 @@ func (d *Director) saveCorpus(runs []indexedRun) error {
 	}
 	err = os.MkdirAll(d.o.Corpus, 0o755)
 	if err == nil {
-		err = results.WriteFile(filepath.Join(d.o.Corpus, fmt.Sprintf("reach-%d-%d-%d.json", x.Generator, x.Nodes, x.Seed)), text)
+		err = results.WriteFile(filepath.Join(d.o.Corpus, d.indexName()), text)
 	}
 	if err == nil {
-		d.sum.Indexed = len(runs)
+		d.sum.Indexed = min(len(added), len(runs))
+		d.sum.IndexedBefore = len(runs) - d.sum.Indexed
 		err = removeOldIndexes(d.o.Corpus)
 	}
 	if err != nil {

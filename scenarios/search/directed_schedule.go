@@ -68,14 +68,15 @@ type schedule struct {
 	reaching  []traitCounts // by block: those of them that have reached it
 	suggested []indexedRun  // by the corpus, and not yet made
 	generated int           // the recipe of the next new run
+	corpus    []*reachIndex // those that the search reads, or the one that it continues
 	indexed   []indexedRun  // the runs for the corpus, if the search fills one
 }
 
 func (d *Director) newSchedule() *schedule {
 	s := &schedule{swarm: d.o.Swarm, subjects: make([][]*subject, len(d.ran)), runs: make([]int, len(d.ran))}
 	s.reaching = make([]traitCounts, len(d.ran))
-	indexes := d.readCorpus()
-	s.suggested, s.generated = d.suggestions(indexes), firstUnindexed(indexes, d.o.Seed)
+	s.corpus = d.readCorpus()
+	s.suggested, s.generated = d.suggestions(s.corpus), firstUnindexed(s.corpus, d.o.Seed)
 	slices.SortStableFunc(d.given, func(a, b *subject) int { return cmp.Or(cmp.Compare(a.name, b.name), slices.Compare(a.plan, b.plan)) })
 	for _, x := range d.given {
 		s.count(x)

@@ -106,7 +106,7 @@ func (d *Director) Search(ctx context.Context, o DirectedSearch) error {
 	workers.Wait()
 	d.children.Close()
 	d.sum.Wall += time.Since(began)
-	return d.saveCorpus(s.indexed)
+	return d.saveCorpus(s.corpus, s.indexed)
 }
 
 func (d *Director) try(ctx context.Context, t *directedTrial, limits scenarios.Limits) (*probed.Result, error) {

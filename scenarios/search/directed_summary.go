@@ -21,6 +21,8 @@ type DirectedSummary struct {
 	Indexed   int           // runs that it added to the corpus
 	Wall, CPU time.Duration // of its search, and of planning and making its runs
 
+	IndexedBefore int // runs of the same seed that the corpus had, and has kept
+
 	Lines     int // changed lines that a run can execute
 	Unreached []LineRange
 	Files     []ChangedFile // those with such lines, by name
@@ -118,7 +120,11 @@ func (s *DirectedSummary) RunsText() string {
 	}
 	text := plural.Count(s.Runs, "run") + ": " + tallyText(s.Tally)
 	if s.Lines == 0 {
-		return fmt.Sprintf("%s; %d added to the corpus", text, s.Indexed)
+		text += fmt.Sprintf("; %d added to the corpus", s.Indexed)
+		if s.IndexedBefore > 0 {
+			text += fmt.Sprintf(", after %d of this seed that it had", s.IndexedBefore)
+		}
+		return text
 	}
 	text += fmt.Sprintf("; %d reached the change", s.Reaching)
 	if s.Varied > 0 {

@@ -237,6 +237,50 @@ func TestCorpusSuggestsRunsThatReachTheChange(t *testing.T) {
 	}
 }
 
+// TestFillingContinuesTheCorpus fills it again after the node has got a new function.
+func TestFillingContinuesTheCorpus(t *testing.T) {
+	corpus := t.TempDir()
+	fill := func(runs int, functions ...string) (*Director, DirectedSummary) {
+		d := pretending(DirectedOptions{Corpus: corpus}, &change.Change{}, func(*scenarios.PlanFile) results.Outcome { return results.Pass })
+		d.functions = functions
+		err := d.Search(t.Context(), DirectedSearch{Runs: runs})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return d, d.Summary()
+	}
+	fill(5, "node.common", "node.rare")
+	d, s := fill(2, "node.new", "node.rare", "node.common")
+	if got := s.RunsText(); got != "2 runs: 2 pass; 2 added to the corpus, after 5 of this seed that it had" {
+		t.Error(got)
+	}
+	x := d.readCorpus()[0]
+	recipes := func(function string) (list []int) {
+		for _, run := range x.reaching(function) {
+			list = append(list, run.Recipe)
+		}
+		return list
+	}
+	if got := fmt.Sprint(recipes("node.common"), recipes("node.new")); got != "[0 1 2 3 4] [5 6]" {
+		t.Errorf("the runs that reach the first function of each node are %s", got)
+	}
+}
+
+func TestUselessCorpusGetsANote(t *testing.T) {
+	other := t.TempDir()
+	err := os.WriteFile(filepath.Join(other, "reach-5-0-1.json"), []byte(`{"lgos-sim-corpus": 1, "generator": 5}`), 0o644)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for corpus, want := range map[string]string{filepath.Join(other, "typo"): "does not exist", t.TempDir(): "is empty", other: "has no runs of this generator"} {
+		var said string
+		pretending(DirectedOptions{Since: "HEAD", Corpus: corpus, Say: func(what string) { said += what }}, fourBlocks(), nil).newSchedule()
+		if !strings.Contains(said, "the corpus "+corpus+" "+want) {
+			t.Errorf("want a note that it %s, got %q", want, said)
+		}
+	}
+}
+
 func TestOldIndexesAreRemoved(t *testing.T) {
 	corpus := t.TempDir()
 	for i := range maxIndexes + 1 {

@@ -27,7 +27,7 @@ gzip -9 --no-name <"$work/agent.wasm" >"$files/agent.wasm.gz"
 
 # Today's guard runs on the released source, in place of the guard that the release has.
 scripts=internal/live/browsertest/testdata
-rm -r "$source/internal/release" "$source"/cmd/lgos-sim/release*_test.go
+rm -r "$source/internal/release"
 mkdir "$source/internal/release"
 cp internal/release/*.go "$source/internal/release"
 cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$source/cmd/lgos-sim"

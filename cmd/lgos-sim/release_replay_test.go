@@ -65,9 +65,14 @@ func TestReleaseReplay(t *testing.T) {
 				t.Errorf("%v: exit code %d without the commit that reproduces the record:\n%s%s", args, code, out, errs)
 			}
 		}
-		// A shrunk plan may stop failing when the node changes, but it must run to its verdicts.
-		if code, out, errs := command(t, "replay", filepath.Join(files, release.ShrunkFile)); code == exitUsage || !strings.Contains(out, "\ndigest ") {
-			t.Errorf("the shrunk plan does not run: exit code %d\n%s%s", code, out, errs)
+		// A plan may get another outcome when the node changes, but it must run to its verdicts.
+		for _, name := range []string{release.ShrunkFile, release.LuckAtFile} {
+			if !release.Has(files, name) {
+				continue
+			}
+			if code, out, errs := command(t, "replay", filepath.Join(files, name)); code == exitUsage || !strings.Contains(out, "\ndigest ") {
+				t.Errorf("%s does not run: exit code %d\n%s%s", name, code, out, errs)
+			}
 		}
 	})
 }

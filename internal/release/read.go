@@ -42,6 +42,9 @@ const (
 	ZerosDir    = "zeros"    // record and plan of a scenario with explicit zeros
 	DelaysDir   = "delays"   // record and plan of a run with finished and unfinished work
 	ExternalDir = "external" // record and plan of a run of external nodes, whose program is beside the folder
+
+	LuckAtFile = "luck-at.yaml" // the plan of RunDir, with another network seed from a given time on
+	CorpusDir  = "corpus"       // its reader is not exported, so a test of package search opens it
 )
 
 // RecordedHost is the host whose inputs RunDir keeps.
@@ -70,6 +73,7 @@ func Read(dir string) (Contents, error) {
 		{"external record", ExternalDir, readRecord(ExternalDir)},
 		{"external plan", ExternalDir, readPlan(filepath.Join(ExternalDir, results.PlanName))},
 		{"shrunk plan", ShrunkFile, readPlan(ShrunkFile)},
+		{"plan with luck-at", LuckAtFile, readPlan(LuckAtFile)},
 		{"sweep history", SweepDir, readHistory},
 		{"baseline", baselineFile, readBaseline},
 		{"known failures", KnownFile, readKnown},

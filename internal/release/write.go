@@ -8,9 +8,12 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // knownFailures has each form of seeds. Users write this file, so the released build only reads it.
@@ -173,11 +176,14 @@ func Write(dir, root, binary, scratch string) error {
 		{"bench engine --hosts 100 --load jitter --rounds 2 --save " + baselineFile, 0},
 		{"bench gpu --kernel matmul.f32 --device cpu --size 512,4096 --save-profile " + deviceFile, 0},
 	} {
-		cmd := exec.Command(binary, strings.Fields(c.line)...)
-		cmd.Dir = scratch
-		if out, err := cmd.CombinedOutput(); cmd.ProcessState.ExitCode() != c.code {
-			return fmt.Errorf("lgos-sim %s: want exit code %d, got %v\n%s", c.line, c.code, err, out)
+		if err := runCommand(binary, scratch, c.code, strings.Fields(c.line)...); err != nil {
+			return err
 		}
+	}
+	// To fill a corpus, the command builds the source of its working folder.
+	err := runCommand(binary, root, 0, "sweep", "--seeds", "3", "--jobs", "1", "--corpus", filepath.Join(dir, CorpusDir), "--out", filepath.Join(scratch, CorpusDir))
+	if err != nil {
+		return err
 	}
 	if err := os.Remove(filepath.Join(scratch, RunDir, results.ReportName)); err != nil { // no build reads it back
 		return err
@@ -196,5 +202,34 @@ func Write(dir, root, binary, scratch string) error {
 			return err
 		}
 	}
-	return cmp.Or(writeKnown(dir), writeNode(dir), writeLauncher(dir), writeStory(dir), writePublished(dir), writeTranscript(dir))
+	return cmp.Or(writeKnown(dir), writeNode(dir), writeLauncher(dir), writeStory(dir), writePublished(dir), writeTranscript(dir), writeLuckAt(dir))
+}
+
+// runCommand runs lgos-sim in a folder, and returns an error unless it exits with the given code.
+func runCommand(binary, folder string, code int, args ...string) error {
+	cmd := exec.Command(binary, args...)
+	cmd.Dir = folder
+	out, err := cmd.CombinedOutput()
+	if cmd.ProcessState.ExitCode() != code {
+		return fmt.Errorf("lgos-sim %s: want exit code %d, got %v\n%s", strings.Join(args, " "), code, err, out)
+	}
+	return nil
+}
+
+// writeLuckAt varies the stored run as a directed search does. No command writes such a plan unless it has found a failure.
+func writeLuckAt(dir string) error {
+	text, err := os.ReadFile(filepath.Join(dir, RunDir, results.PlanName))
+	if err != nil {
+		return err
+	}
+	plan, err := scenarios.ReadPlan(results.PlanName, text)
+	if err != nil {
+		return err
+	}
+	plan.LuckAt = sim.Perturb{From: 1500 * time.Millisecond, Luck: 7}
+	text, err = plan.Bytes()
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(dir, LuckAtFile), text, 0o644)
 }

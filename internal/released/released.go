@@ -9,6 +9,7 @@ const (
 	V03 = "v0.3" // the first with charter version 2
 	V04 = "v0.4" // the first with charter version 3
 	V05 = "v0.5" // it corrects the node of v0.4, and has the same node release
+	V06 = "v0.6" // the first with a directed search; it too has that node release
 )
 
 // Release is a released commit.
@@ -26,6 +27,7 @@ func All() []Release {
 		{V03, "7570e98", 5},
 		{V04, "d6ac504", 6},
 		{V05, "f074e06", 6},
+		{V06, "3cf5c86", 6},
 	}
 }
 

@@ -12,12 +12,12 @@ const (
 func availabilityDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05} {
 		rows = append(rows, KnownGap{
-			Gap: OmitsOwnGrant, Build: build, FixedIn: "after " + released.V05,
+			Gap: OmitsOwnGrant, Build: build, FixedIn: released.V06,
 			What:       "may leave its user's grant out of a write's causal past if there are more than 64 heads, and then denies the write",
 			Properties: []string{"policy/justified-denial"},
 			Instead:    "Its denials in a space with at most 64 chains are justified.",
 		}, KnownGap{
-			Gap: NoSampledAnchors, Build: build, FixedIn: "after " + released.V05,
+			Gap: NoSampledAnchors, Build: build, FixedIn: released.V06,
 			What:       "has no anchors if its invitation names no contact, so a ring that fills its active view cuts it off",
 			Properties: []string{"delivery/eventual-delivery", "convergence/equal-final-sets"},
 			Instead:    "It gets all operations if it has a connection to an honest replica.",
@@ -25,7 +25,7 @@ func availabilityDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V02, released.V03, released.V04, released.V05} {
 		rows = append(rows, KnownGap{
-			Gap: ReceiptsWithoutAncestors, Build: build, FixedIn: "after " + released.V05,
+			Gap: ReceiptsWithoutAncestors, Build: build, FixedIn: released.V06,
 			What:       "gives a receipt for a write whose ancestors it has left off a nearly full disk",
 			Properties: []string{"delivery/eventual-delivery", "convergence/acknowledged-writes"},
 			Instead:    "It keeps the write itself.",

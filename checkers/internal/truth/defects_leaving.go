@@ -36,13 +36,13 @@ func defectsOfLeaving() []KnownGap {
 			Instead:    "Its other denials are justified.",
 		},
 		{
-			Gap: ResignsPastQuota, Build: released.V05, FixedIn: "after " + released.V05,
+			Gap: ResignsPastQuota, Build: released.V05, FixedIn: released.V06,
 			What:       "signs a resigning owner's write that exceeds the quota, and then denies it for lack of storage",
 			Properties: []string{"convergence/no-write-on-denial"},
 			Instead:    "No replica applies the write.",
 		},
 		{
-			Gap: DeniesDelegations, Build: released.V05, FixedIn: "after " + released.V05,
+			Gap: DeniesDelegations, Build: released.V05, FixedIn: released.V06,
 			What:       "denies a delegation or a recall while it saves a resignation that revives a revocation",
 			Properties: []string{"policy/justified-denial"},
 			Instead:    "It accepts the request afterwards.",

@@ -11,7 +11,7 @@ const (
 func linkDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V03, released.V04, released.V05} {
 		rows = append(rows, KnownGap{
-			Gap: RepeatsQueuedRequests, Build: build, FixedIn: "after " + released.V05,
+			Gap: RepeatsQueuedRequests, Build: build, FixedIn: released.V06,
 			What:       "asks again for receipts and chunks after a fixed time, although the connection still carries them",
 			Properties: []string{"delivery/bounded-repeats"},
 			Instead:    "It stays within each connection's send credit.",
@@ -19,7 +19,7 @@ func linkDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05} {
 		rows = append(rows, KnownGap{
-			Gap: FloodsSlowLinks, Build: build, FixedIn: "after " + released.V05,
+			Gap: FloodsSlowLinks, Build: build, FixedIn: released.V06,
 			What:       "sends or fetches a backlog many times over a slow link",
 			Properties: []string{"delivery/backlog-drains"},
 			Instead:    "The deadlines for delivery and durability still apply.",

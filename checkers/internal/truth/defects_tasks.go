@@ -25,7 +25,7 @@ func taskDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V02, released.V03, released.V04, released.V05} {
 		rows = append(rows, KnownGap{
-			Gap: TrustsLastIndex, Build: build, FixedIn: "after " + released.V05,
+			Gap: TrustsLastIndex, Build: build, FixedIn: released.V06,
 			What:       "accepts any index for the last place of a top-k",
 			Properties: []string{"compute/task-correct-result", "compute/task-cheater-convicted"},
 			Instead:    "The scores are right.",

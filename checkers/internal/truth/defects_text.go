@@ -14,7 +14,7 @@ const ShowsSecondCopies Gap = "shows-second-copies"
 func textDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V04, released.V05} {
 		rows = append(rows, KnownGap{
-			Gap: ShowsSecondCopies, Build: build, FixedIn: "after " + released.V05,
+			Gap: ShowsSecondCopies, Build: build, FixedIn: released.V06,
 			What:       "shows restored text once for each device that has rewritten it",
 			Properties: []string{"convergence/editor-views", "convergence/editor-proposals", "convergence/editor-requests", "intent/typed-once"},
 			Instead:    "One copy remains once such a device has deleted the others.",

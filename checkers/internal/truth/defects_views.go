@@ -11,11 +11,11 @@ const (
 func viewDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V04, released.V05} {
 		rows = append(rows, KnownGap{
-			Gap: NotifiesOfReadMessages, Build: build, FixedIn: "after " + released.V05,
+			Gap: NotifiesOfReadMessages, Build: build, FixedIn: released.V06,
 			What:    "keeps a message unread in the Hub after Chat has marked it, and also notifies of its thread and attachments",
 			Instead: "A notification is read exactly if the Hub has marked it.",
 		}, KnownGap{
-			Gap: OmitsCreators, Build: build, FixedIn: "after " + released.V05,
+			Gap: OmitsCreators, Build: build, FixedIn: released.V06,
 			What:    "does not show who created a task, goal, milestone, event or resource",
 			Instead: "Its views of Goals have all other fields.",
 		})

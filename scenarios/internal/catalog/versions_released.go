@@ -48,18 +48,20 @@ func oldRelease() Scenario {
 	return s
 }
 
-// allReleases has two hosts for each release: one stays with it, and the other takes part in a rollout of this build. So that all
-// fit into 11 nodes, none stays with the first release, which oldRelease covers.
+// allReleases has a host for each release that takes part in a rollout of this build. For each node release, another host stays with
+// the last release that has it. So that all fit into 11 nodes, none stays with the first release, which oldRelease covers.
 // It covers VER-4.
 func allReleases() Scenario {
 	s := shortBase("all-releases", "The real nodes of all releases share a space with this build's. Their users chat, compute and work in the applications, through a partition, crashes and a rollout.")
-	s.Nodes, s.Waive = 3+2*len(released.All()), nil
+	s.Nodes, s.Waive = 13, nil
 	s.Groups = []Group{{Name: "owners", Count: 1, Role: "owner"}, {Name: "people", Role: "member", Device: "laptop"}}
 	staying := []string{"people"}
 	var deployed []string
-	for _, r := range released.All() {
+	releases := released.All()
+	for i, r := range releases {
 		name := strings.ReplaceAll(r.Name, ".", "-")
-		if r.Name != firstRelease {
+		lastOfNodeRelease := r == released.Newest() || releases[i+1].Node != r.Node
+		if lastOfNodeRelease && r.Name != firstRelease {
 			staying = append(staying, name)
 			s.Groups = append(s.Groups, Group{Name: name, Count: 1, Build: r.Name, Role: "member", Device: "laptop"})
 		}

@@ -116,7 +116,7 @@ type Record struct {
 	Requests      Requests       `json:"requests,omitzero"`       // the latencies and failures of clients' requests over time; absent up to v0.5
 	Metrics       []Metric       `json:"metrics,omitempty"`       // scalar metrics
 	Published     []Published    `json:"published,omitempty"`     // published results compared with this run's
-	Checkpoints   []Checkpoint   `json:"checkpoints,omitempty"`   // the digest at every virtual second
+	Checkpoints   []Checkpoint   `json:"checkpoints,omitempty"`   // the digest at every virtual second up to 1,024 s, then at intervals that double with the time
 
 	Plan    File   `json:"plan"`           // the plan next to this file, which is enough to replay the run
 	Data    []File `json:"data,omitempty"` // data files that the run read

@@ -3,6 +3,7 @@ package sim
 import (
 	"cmp"
 	"fmt"
+	"math/bits"
 	"slices"
 	"strings"
 	"time"
@@ -10,8 +11,23 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// checkpoint records 64 bits of every host's digest.
+// checkpointsPerDoubling is the number of checkpoints while the virtual time doubles, after the first 1,024 seconds.
+const checkpointsPerDoubling = 512
+
+// hasCheckpoint reports whether a whole second of virtual time gets a checkpoint. Each of the first 1,024 does, and then the
+// interval doubles with the time, so that 30 days have under 7,000. It depends on nothing but the time, because a run that
+// stops early must have the checkpoints of the whole run up to then.
+func hasCheckpoint(at time.Duration) bool {
+	second := uint64(at / time.Second)
+	interval := uint64(1) << bits.Len64(second/(2*checkpointsPerDoubling))
+	return second%interval == 0
+}
+
+// checkpoint records 64 bits of every host's digest, if one is due.
 func (w *World) checkpoint() {
+	if !hasCheckpoint(w.now) {
+		return
+	}
 	c := Checkpoint{w.now, make([]uint64, len(w.hosts)-1)}
 	for i := range c.Hosts {
 		c.Hosts[i] = w.hosts[i+1].sum.a

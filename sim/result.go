@@ -17,7 +17,7 @@ func (d HostDigest) String() string { return hex.EncodeToString(d[:]) }
 type Result struct {
 	Digest      [32]byte // covers all hosts; equal digests mean equal histories
 	Hosts       []HostDigest
-	Checkpoints []Checkpoint // one per virtual second
+	Checkpoints []Checkpoint // one per virtual second up to 1,024 s, then at intervals that double with the time
 	EventHashes EventHashes
 	Ledger      *Ledger
 	Verdicts    []Verdict // in the order of Config.Checkers

@@ -205,32 +205,27 @@ func compare(p *printer, t *target, o *scenarios.Outcome) error {
 // comparePrefix compares a replay with a record that was cut short, up to the point where the record ends.
 func comparePrefix(p *printer, t *target, is *results.Record) error {
 	was := t.record
-	if at, differs := firstDifferingSecond(was.Checkpoints, is.Checkpoints); differs {
+	period, differs := firstDivergence(was.Checkpoints, is)
+	if differs {
 		printCause(p, t, nodeChanged)
-		return exit{exitFail, fmt.Sprintf("the replay differs in the virtual second that ends at %s", results.Span(at))}
+		return exit{exitFail, fmt.Sprintf("the replay differs %v", period)}
 	}
 	if was.Problem.Crashed() && (!is.Problem.Crashed() || is.Problem.Event != was.Problem.Event) {
 		printCause(p, t, nodeChanged)
 		return exit{exitFail, "the replay lacks the recorded crash at " + was.Problem.Event}
 	}
+	if time.Duration(was.Virtual-period.after) > time.Second {
+		p.row("same    ", fmt.Sprintf("digests up to %v, the last that the record has; its run was cut short at %v (%s)", period.after, was.Virtual, was.Cut))
+		return nil
+	}
 	p.row("same    ", fmt.Sprintf("digests up to %s, where the recorded run was cut short (%s)", results.Span(was.Virtual), was.Cut))
 	return nil
 }
 
-// firstDifferingSecond returns the time of the first recorded checkpoint that a replay lacks or has with another digest.
-func firstDifferingSecond(recorded, replayed []results.Checkpoint) (at results.Seconds, differs bool) {
-	for i, c := range recorded {
-		if i >= len(replayed) || replayed[i] != c {
-			return c.At, true
-		}
-	}
-	return 0, false
-}
-
 // firstDifference prints where a replay first differs from its record.
 func firstDifference(p *printer, t *target, o *scenarios.Outcome) error {
-	if at, differs := firstDifferingSecond(t.record.Checkpoints, o.Record.Checkpoints); differs {
-		p.row("differs ", fmt.Sprintf("first in the virtual second that ends at %s", results.Span(at)))
+	if period, differs := firstDivergence(t.record.Checkpoints, &o.Record); differs {
+		p.row("differs ", fmt.Sprintf("first %v", period))
 	}
 	old, err := loadHashes(t.dir)
 	if err != nil || len(old.List) == 0 {
@@ -357,9 +352,9 @@ func (f *replayFlags) warnIfDivergedBefore(cmd *cobra.Command, t *target, o *sce
 // warnIfDiverged reports whether a replay differs from the given checkpoints of its record. If so, it warns that what is
 // printed next is not from the recorded run.
 func warnIfDiverged(p *printer, t *target, recorded []results.Checkpoint, o *scenarios.Outcome, flags ...string) bool {
-	at, differs := firstDifferingSecond(recorded, o.Record.Checkpoints)
+	period, differs := firstDivergence(recorded, &o.Record)
 	if differs {
-		p.row("differs ", fmt.Sprintf("from the record, first in the virtual second that ends at %s: what follows is not the recorded run", results.Span(at)))
+		p.row("differs ", fmt.Sprintf("from the record, first %v: what follows is not the recorded run", period))
 		printCause(p, t, nodeChanged, flags...)
 	}
 	return differs

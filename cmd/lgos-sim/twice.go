@@ -207,10 +207,8 @@ func recordDifference(a, b *results.Record) string {
 	case a.Broke != "" && a.Broke == b.Broke && a.Digest != b.Digest: // parallel workers finish their window after an abort
 		return "both runs aborted: " + a.Broke
 	case a.Digest != b.Digest:
-		for i, c := range a.Checkpoints {
-			if i >= len(b.Checkpoints) || b.Checkpoints[i] != c {
-				return fmt.Sprintf("digests %.12s and %.12s; they diverge in the virtual second that ends at %s", a.Digest, b.Digest, results.Span(c.At))
-			}
+		if period, differs := firstDivergence(a.Checkpoints, b); differs {
+			return fmt.Sprintf("digests %.12s and %.12s; they diverge %v", a.Digest, b.Digest, period)
 		}
 		return fmt.Sprintf("digests %.12s and %.12s", a.Digest, b.Digest)
 	case a.Plan.SHA256 != b.Plan.SHA256:

@@ -15,14 +15,21 @@ import (
 // seriesInterval is the time between two points of the series of deliveries.
 const seriesInterval = 250 * time.Millisecond
 
-// extendSeries adds points to the series of deliveries up to the given time.
+// extendSeries adds points to the series of deliveries up to the given time. Of a run of equal points, only the first and the
+// last stay, so that idle time adds none.
 func (d *Checker) extendSeries(at time.Duration) {
+	s := &d.delivered
 	for d.tick+seriesInterval <= at {
 		d.tick += seriesInterval
-		if d.due > 0 {
-			d.delivered.At = append(d.delivered.At, d.tick)
-			d.delivered.Y = append(d.delivered.Y, report.Percent(d.done, d.due))
+		if d.due <= 0 {
+			continue
 		}
+		share := report.Percent(d.done, d.due)
+		n := len(s.Y)
+		if n > 1 && s.Y[n-1] == share && s.Y[n-2] == share {
+			n--
+		}
+		s.At, s.Y = append(s.At[:n], d.tick), append(s.Y[:n], share)
 	}
 }
 

@@ -21,6 +21,7 @@ func keyFile(e reference.Entry, keys string) string {
 		"workload": "work: [" + chat + ", @]", "fault": "faults: [@]", "strategy": "groups: [" + groups + ", {name: bad, count: 2, role: member, liar: @}]",
 		"key scenario": "", "key groups": "groups: [" + groups + ", @]", "key groups.relay": signaling + ", {name: turn, count: 1, relay: @}]",
 		"key network": signaling + "], network: @", "key trigger": "faults: [{kind: offline, trigger: @}]", "key restart": "faults: [{kind: tab-crash, restart: @}]",
+		"key phases":        "work: [{kind: focus, subjects: map, operations: 3, phases: [@]}]",
 		"fault bad-hosting": "faults: [@], rollout: {publish: {at: 2s, release: 6}}",
 		"strategy poisoner": "groups: [" + groups + ", {name: bad, count: 1, liar: @}], rollout: {publish: {at: 2s, release: 6}}",
 	}
@@ -29,7 +30,8 @@ func keyFile(e reference.Entry, keys string) string {
 		"assert": "query: Note | count, equals: 0", "placements": "space: project, on: srv", "charters": "space: project",
 		"rollout": "publish: {at: 2s, release: 6}", "rollout.publish": "release: 6", "rates": "site: EU, up: 2M, down: 2M", "trigger": "after: send",
 		"restart": "least: 1s", "passes": "to: mem", "move": "to: srv, at: 3s", "history": "type: set", "membership": "leavers: mem",
-		"trace": "file: generated, limit: 200", "agents": "groups: mem", "upgrade": "groups: own, at: 3s", "broadcasts": "operations: 3", "turnover": "groups: own", "fragmenter": "of: mem",
+		"trace": "file: generated, limit: 200", "agents": "groups: mem", "upgrade": "groups: own, at: 3s", "focus": "subjects: map",
+		"phases": "groups: mem, begin: 3s, end: 4s, moves: 1", "broadcasts": "operations: 3", "turnover": "groups: own", "fragmenter": "of: mem",
 		"sybil": "of: mem", "eclipser": "of: mem", "censor": "of: mem",
 	}[e.Name]
 	if e.Topic != reference.Key {

@@ -82,6 +82,8 @@ func RunsAgents(s Spec) bool {
 		return w.Agents
 	case *Collisions:
 		return w.uses("agents")
+	case *Focus:
+		return w.may().Has(RunAgents)
 	}
 	return s.Kind() == "agents"
 }
@@ -95,6 +97,8 @@ func RunsTasks(s Spec) bool {
 		return w.Verify != ""
 	case *Collisions:
 		return w.uses("compute") || w.uses("tasks")
+	case *Focus:
+		return slices.Contains(w.Subjects, "compute") || w.may().Has(UsePrivateTasks)
 	}
 	return false
 }

@@ -23,6 +23,7 @@ type Races struct {
 	Operations int           `yaml:"operations"`        // the most races in a space; each waits for a write on its host
 	Within     time.Duration `yaml:"within,omitempty"`  // the longest gap between requests, 5ms if 0; another host follows no sooner than the network's least latency
 	Devices    []string      `yaml:"devices,omitempty"` // groups on whose hosts the writer signs in, as on a second device; give them no other workload
+	Same       bool          `yaml:"same,omitempty"`    // in every race, another user makes the same request, and nothing else follows
 
 	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
@@ -88,6 +89,10 @@ func (w *Races) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 				sim.Arg{Name: "peers", Value: partnersOf(s, space, seats, i)},
 				sim.Arg{Name: "devices", Value: partnersOf(s, space, devices, i)},
 				sim.Arg{Name: "times", Value: writeTimes(times[i])}))
+			if w.Same {
+				last := &scripts[len(scripts)-1]
+				last.Args = append(last.Args, sim.Arg{Name: "same", Value: "yes"})
+			}
 		}
 	}
 	for _, s := range devices {

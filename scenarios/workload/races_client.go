@@ -48,6 +48,7 @@ type racesClient struct {
 	within         time.Duration
 	spareUntil     time.Duration // see hasFixedElements
 	peers, devices []sim.HostID
+	same           bool // see Races.Same
 
 	racer    *appuser.Racer
 	waiting  []race
@@ -63,7 +64,7 @@ func newRacesClient(a args) (sim.Person, error) {
 	if err != nil || release < wire.V1 || release > wire.Newest {
 		return nil, fmt.Errorf("release: %q is not a node release in 1..%d", a.text("release"), wire.Newest)
 	}
-	c := &racesClient{user: u, racer: appuser.NewRacer(uint8(release))}
+	c := &racesClient{user: u, racer: appuser.NewRacer(uint8(release)), same: a.text("same") == "yes"}
 	c.within, err = parseDuration(cmp.Or(a.text("within"), "0s"))
 	if err != nil {
 		return nil, fmt.Errorf("within: %w", err)
@@ -198,6 +199,11 @@ const maxPasses = 4
 // begin posts the requests that race with a write.
 func (c *racesClient) begin(h *sim.Hands, r *rand.Rand, write appuser.Request) {
 	h.Count(racesBegun, 1)
+	if c.same && len(c.peers) > 0 {
+		repetition := appuser.Rival{Request: write, Relation: appuser.Repetition}
+		h.Post(c.peers[r.IntN(len(c.peers))], 0, racingRequest{Rival: repetition, space: c.space, origin: racedByOtherUser})
+		return
+	}
 	host, x := h.Host(), racingRequest{origin: racedOnSameHost}
 	switch place := r.IntN(4); {
 	case place == 0 && len(c.devices) > 0:

@@ -9,7 +9,7 @@ import (
 )
 
 // scheduleArgs names the arguments of scripts that list times of the run, as opposed to durations.
-func scheduleArgs() []string { return []string{"times", "together", "spare"} }
+func scheduleArgs() []string { return []string{"times", "together", "spare", "views"} }
 
 // Reschedule returns a copy of some scripts in which each scheduled time is replaced by move(time).
 func Reschedule(scripts []sim.Script, move func(time.Duration) time.Duration) ([]sim.Script, error) {

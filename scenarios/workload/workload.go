@@ -178,6 +178,7 @@ func kinds() []kind {
 		{"membership", func() Spec { return &Membership{} }, newMembershipClient},
 		{"upgrade", func() Spec { return &Upgrade{} }, newUpgradeClient},
 		{"contests", func() Spec { return &Contests{} }, newContestClient},
+		{"focus", func() Spec { return &Focus{} }, newFocusClient},
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -28,6 +29,8 @@ type Collider struct {
 	read          []call // the last few views that it has asked for
 	subscriptions int
 	written       int // see freshText
+
+	lookedAt map[string]time.Duration // when it last asked for each type; nil if it asks before every request
 }
 
 // call is a request with its fields.
@@ -115,15 +118,25 @@ func (c *Collider) typesFor(r *rand.Rand, row request) (types []string) {
 	return slices.Compact(types)
 }
 
+// poolLifetime is how long a user who saves requests trusts a query.
+const poolLifetime = 1500 * time.Millisecond
+
 // lookFor brings the pool up to date for some types.
 func (c *Collider) lookFor(s *Session, types []string, then func()) {
 	if len(types) == 0 {
 		then()
 		return
 	}
+	if at, hasLooked := c.lookedAt[types[0]]; hasLooked && s.Now()-at < poolLifetime {
+		c.lookFor(s, types[1:], then)
+		return
+	}
 	s.Request("query", Fields{"query": fmt.Sprint(types[0], " | first ", poolSize)}, func(reply *step.Reply) bool {
 		if reply.Status == step.Shown {
 			c.pool.setLive(types[0], Decode(reply.Body))
+		}
+		if c.lookedAt != nil {
+			c.lookedAt[types[0]] = s.Now()
 		}
 		c.lookFor(s, types[1:], then)
 		return true

@@ -50,6 +50,7 @@ type Session struct {
 	ClockOffset time.Duration
 
 	hands    *sim.Hands
+	stream   *rand.Rand // of the current move, if it has its own
 	send     func(do string, fields Fields) (id uint64, issued bool)
 	pending  map[uint64]func(*step.Reply) (done bool)
 	watching map[string]*subscription
@@ -73,6 +74,22 @@ func (s *Session) Move(h *sim.Hands, move func(*Session)) {
 	move(s)
 }
 
+// MoveWith is Move with a random stream that the move and its callbacks have to themselves. Removing other moves from a plan
+// then leaves its choices as they are.
+func (s *Session) MoveWith(h *sim.Hands, r *rand.Rand, move func(*Session)) {
+	s.stream = r
+	s.Move(h, move)
+}
+
+// await calls handle with the replies to a request, as a part of the current move.
+func (s *Session) await(id uint64, handle func(*step.Reply) (done bool)) {
+	stream := s.stream
+	s.pending[id] = func(r *step.Reply) bool {
+		s.stream = stream
+		return handle(r)
+	}
+}
+
 // See passes a reply to its callback.
 func (s *Session) See(h *sim.Hands, r *step.Reply) {
 	s.hands = h
@@ -82,7 +99,12 @@ func (s *Session) See(h *sim.Hands, r *step.Reply) {
 }
 
 // Rand returns the user's random stream.
-func (s *Session) Rand() *rand.Rand { return s.hands.Rand() }
+func (s *Session) Rand() *rand.Rand {
+	if s.stream != nil {
+		return s.stream
+	}
+	return s.hands.Rand()
+}
 
 // Now returns the virtual time.
 func (s *Session) Now() time.Duration { return s.hands.Time() }
@@ -96,14 +118,14 @@ func (s *Session) Count(name string) { s.hands.Count(name, 1) }
 // Request sends a request, and calls handle with each reply until that returns true.
 func (s *Session) Request(do string, fields Fields, handle func(*step.Reply) (done bool)) {
 	if id, issued := s.send(do, fields); issued {
-		s.pending[id] = handle
+		s.await(id, handle)
 	}
 }
 
 // subscribe is Request for a subscription that CloseView can end.
 func (s *Session) subscribe(w *subscription, do string, fields Fields, handle func(*step.Reply) (done bool)) {
 	if id, issued := s.send(do, fields); issued {
-		s.pending[id] = handle
+		s.await(id, handle)
 		w.requests = append(w.requests, id)
 	}
 }

@@ -283,9 +283,12 @@ func (b *builder) screened(all []sim.Checker) []sim.Checker {
 	return append(checkers.AllWithoutLaunchers(all[:n], b.truth), all[n:]...)
 }
 
+// builtInCheckerNames is computed once, since it builds every checker.
+var builtInCheckerNames = sync.OnceValue(checkers.Names)
+
 // builtInCheckers returns how many checkers at the start of a list are built in.
 func builtInCheckers(all []sim.Checker) (n int) {
-	names := checkers.Names()
+	names := builtInCheckerNames()
 	for n < len(all) && slices.Contains(names, all[n].Name()) {
 		n++
 	}

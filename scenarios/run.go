@@ -108,15 +108,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	} else {
 		b.countMerges(res.Ledger)
 	}
-	file := PlanFile{Scenario: b.planScenario(), Settings: b.planSettings(), Data: b.data.hashes, Plan: b.config.Plan, Jobs: slices.Concat(res.Jobs, refs.recorded()), Bound: bound}
-	if p != nil {
-		file.LuckAt = p.LuckAt
-	}
-	text, err := file.Bytes()
-	if err != nil {
-		return nil, err
-	}
-	out := &Outcome{Plan: text, Result: res, World: w, Evidence: b.withNodeLog(evidence(b.config.Checkers)), hosts: b.truth.Hosts}
+	out := &Outcome{Result: res, World: w, Evidence: b.withNodeLog(evidence(b.config.Checkers)), hosts: b.truth.Hosts}
 	out.code = userCodeOf(&s, set)
 	out.Groups = b.layout.groups()
 	if p == nil {
@@ -131,7 +123,18 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if set.Workers > 0 && res.Broke != "" {
 		out.Record.Warnings = append(out.Record.Warnings, "workers finished the window in which the run broke: its digest is reproducible only with --workers "+fmt.Sprint(set.Workers))
 	}
-	sum := sha256.Sum256(text)
+	if set.Brief && out.Record.Grade().Outcome == results.Pass {
+		return out, nil
+	}
+	file := PlanFile{Scenario: b.planScenario(), Settings: b.planSettings(), Data: b.data.hashes, Plan: b.config.Plan, Jobs: slices.Concat(res.Jobs, refs.recorded()), Bound: bound}
+	if p != nil {
+		file.LuckAt = p.LuckAt
+	}
+	out.Plan, err = file.Bytes()
+	if err != nil {
+		return nil, err
+	}
+	sum := sha256.Sum256(out.Plan)
 	out.Record.Plan = results.File{Name: "plan.yaml", SHA256: hex.EncodeToString(sum[:])}
 	return out, nil
 }

@@ -37,6 +37,8 @@ type sweepFlags struct {
 	jobs, nodes      int
 	maxNodes         int
 	generator        int
+	focused          bool
+	themes           []string
 	explain          int
 	strict, failFast bool
 	set              []string
@@ -99,7 +101,9 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
-	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: the newest, or 1 with --only)")
+	fs.IntVar(&f.generator, "generator", 0, fmt.Sprintf("`VERSION` of the generator (default: %d, or 1 with --only)", search.DefaultGenerator))
+	fs.BoolVar(&f.focused, "focused", false, "make only focused runs, of all themes in turn")
+	fs.StringSliceVar(&f.themes, "theme", nil, "make only focused runs of this `THEME`, or of several")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
 	fs.IntVar(&f.explain, "explain", defaultExplained, "explain at most `N` kinds of failure on the page")
 	fs.BoolVar(&f.inProcess, "in-process", false, "start no workers")
@@ -169,7 +173,12 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 			}
 		}
 		draws := strings.Join(args, " ")
-		if len(args) == 0 {
+		switch {
+		case len(f.themes) > 0:
+			draws = "focused runs of " + strings.Join(f.themes, ", ")
+		case f.focused:
+			draws = "focused runs"
+		case len(args) == 0:
 			draws = "generated scenarios"
 		}
 		fmt.Fprintf(p, "sweep of %s · seed %d\n", draws, k.Seed)
@@ -207,8 +216,17 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	if err != nil {
 		return o, nil, err
 	}
-	if f.generator == 0 && len(args) == 0 && f.only == "" { // the recipes that releases have printed name no generator
+	themes := f.themes
+	if f.focused && len(themes) == 0 {
+		themes = search.Themes()
+	}
+	only, _ := search.ParseRecipe(f.only) // runOnly reports a malformed one
+	switch {
+	case f.generator != 0 || len(args) > 0:
+	case len(themes) > 0 || only.Theme() != "":
 		f.generator = search.NewestGenerator
+	case f.only == "": // the recipes that releases have printed name no generator
+		f.generator = search.DefaultGenerator
 	}
 	o = search.SweepOptions{Fresh: f.fresh, Runs: f.runs, For: f.span, Jobs: f.jobs, Ahead: f.ahead, Out: f.out, Repeat: f.repeat}
 	if o.Runs == 0 && o.For == 0 {
@@ -219,7 +237,10 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 		return o, nil, err
 	}
 	o.Resume, o.Strict = f.resume, f.strict
-	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes, MaxNodes: f.maxNodes, Generator: f.generator}
+	o.Swarm = search.Swarm{Seed: f.seed, Nodes: f.nodes, MaxNodes: f.maxNodes, Generator: f.generator, Themes: themes}
+	if err := o.CheckThemes(); err != nil {
+		return o, nil, fmt.Errorf("--focused or --theme: %w", err)
+	}
 	if o.Against.SHA256, err = f.against.pin(); err != nil {
 		return o, nil, err
 	}
@@ -247,6 +268,8 @@ func (f *sweepFlags) check(named bool) error {
 		return fmt.Errorf("--generator %d: give a version from 1 to %d", f.generator, search.NewestGenerator)
 	case f.generator != 0 && named:
 		return fmt.Errorf("--generator: named scenarios are not generated; remove the flag or the names")
+	case (f.focused || len(f.themes) > 0) && named:
+		return fmt.Errorf("--focused and --theme choose among generated runs: remove the flag or the names")
 	case f.span < 0:
 		return fmt.Errorf("--for %v: give a time such as 10m", f.span)
 	case !(f.fresh >= 0 && f.fresh <= 1) || !(f.repeat >= 0 && f.repeat <= 1):
@@ -342,9 +365,12 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 func (f *sweepFlags) sayGenerator(p *printer, r search.Recipe) {
 	version, reason := f.generator, ""
 	if version == 0 {
-		version, reason = 1, fmt.Sprintf(", the default with --only; that of a sweep is %d", search.NewestGenerator)
+		version, reason = 1, fmt.Sprintf(", the default with --only; that of a sweep is %d", search.DefaultGenerator)
 	}
 	p.row("recipe  ", fmt.Sprintf("%s of generator %d%s", r, version, reason))
+	if r.Theme() != "" { // its recipe means the same in every sweep
+		return
+	}
 	sweeps, _ := search.ReadHistory(f.out) // without a history, there is nothing to compare with
 	other := 0
 	for _, s := range sweeps {

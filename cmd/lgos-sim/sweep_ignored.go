@@ -24,7 +24,8 @@ func (f *sweepFlags) warnOfIgnored(cmd *cobra.Command, args []string) {
 	})
 	warnOfIgnored(cmd,
 		noEffect{f.history, strings.Join(notOfHistory, " "), "with --history, which runs nothing"},
-		noEffect{f.only != "", "seeds for jobs fail-fast explain fresh repeat resume nats replicas ahead " + credentials, "with --only, which makes one run in this process"},
+		noEffect{f.only != "", "seeds for jobs fail-fast explain fresh focused theme repeat resume nats replicas ahead " + credentials, "with --only, which makes one run in this process"},
+		noEffect{f.focused || len(f.themes) > 0, "fresh", "with --focused or --theme, whose runs are all new"},
 		noEffect{f.link.URL == "", credentials, "without --nats"},
 		noEffect{f.probes(), "verbose", "with --directed or --corpus"},
 	)

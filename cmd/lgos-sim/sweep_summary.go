@@ -51,12 +51,16 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	}
 	f.printBases(p, &s, args)
 	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
+	printKinds(p, &s)
 	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
 	if len(args) == 0 {
 		text := fmt.Sprintf("%d of %d coverage goals were reached", seen, len(s.Moments))
 		switch {
 		case len(missing) > 0 && judged:
 			text += "; never: " + p.someGoals(missing)
+		case len(missing) > 0 && s.Broad.Runs == 0 && s.Focused.Runs > 0:
+		case len(missing) > 0 && s.Focused.Runs > 0:
+			text += fmt.Sprintf("; all are required from %d broad runs on", s.EnoughRuns())
 		case len(missing) > 0:
 			text += fmt.Sprintf("; all are required from %d runs on", s.EnoughRuns())
 		}
@@ -85,6 +89,19 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return exitFor(worst, "interrupted: the sweep cannot be resumed, because "+s.Unresumable)
 	}
 	return exitFor(worst, "interrupted: repeat the command to resume")
+}
+
+// printKinds counts the focused runs and the others apart, if a sweep has both.
+func printKinds(p *printer, s *search.SweepSummary) {
+	if s.Focused.Runs == 0 || s.Broad.Runs == 0 {
+		return
+	}
+	row := func(name string, t *search.RunTally) {
+		share := 100 * t.Took.Seconds() / (s.Focused.Took + s.Broad.Took).Seconds()
+		p.row(name, fmt.Sprintf("%s: %s; %.0f %% of the runs' CPU time", plural(t.Runs, "run"), t.TallyText(), share))
+	}
+	row("focused ", &s.Focused)
+	row("broad   ", &s.Broad)
 }
 
 // printPageName says where the page is, if it was written.

@@ -13,14 +13,6 @@ const (
 	alternatives      = 32
 )
 
-// BelongsTo reports whether a sweep may have chosen the recipe for run n.
-func (r Recipe) BelongsTo(n int) bool {
-	if len(r) != 1 {
-		return len(r) > 1 && r[len(r)-1] == n
-	}
-	return r[0] >= n && (r[0]-n)%alternativeStride == 0
-}
-
 // turnOf returns the place of a generated scenario in the generator's cycle. The seed decides where the cycle begins, so that
 // short sweeps differ.
 func (w *Swarm) turnOf(n int) int {

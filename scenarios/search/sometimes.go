@@ -48,7 +48,7 @@ func goalsOf(version int) []moment {
 // goals lists the coverage goals that the swarm's generator can reach.
 func (w *Swarm) goals() []moment {
 	switch w.version() {
-	case 4, NewestGenerator: // they have the same kinds, limits and actions
+	case 4, 5, NewestGenerator: // they have the same kinds, limits and actions
 		return allGoals()
 	case 3:
 		return version3Goals()

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -15,31 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
-
-// Recipe identifies a run: the number that generated its scenario, followed by the numbers of its mutations. With the
-// sweep's seed and scenarios it reproduces the run, independently of all others.
-type Recipe []int
-
-func (r Recipe) String() string {
-	parts := make([]string, len(r))
-	for i, n := range r {
-		parts[i] = strconv.Itoa(n)
-	}
-	return strings.Join(parts, "+")
-}
-
-// ParseRecipe reads what String prints.
-func ParseRecipe(text string) (Recipe, error) {
-	var r Recipe
-	for part := range strings.SplitSeq(text, "+") {
-		n, err := strconv.Atoi(part)
-		if err != nil || n < 0 || len(r) > maxRecipe {
-			return nil, fmt.Errorf("%q is not a recipe: write the number of a run, or several as in 17+203", text)
-		}
-		r = append(r, n)
-	}
-	return r, nil
-}
 
 const (
 	maxRecipe = 12 // longest chain of mutations
@@ -53,8 +26,11 @@ type stream struct{ generate.Stream }
 // NewestGenerator is the newest version of the generator of scenarios. Version 1 generates chat and edits of the
 // graph on 8 to 60 hosts. Version 2 generates small runs of the whole product. Version 3 adds long runs, racing
 // requests, lowered limits and lasting faults. Version 4 adds what operators do and suffer, hostile numbers and contested values.
-// Version 5 draws the times, orders, settings and releases that version 4 fixes.
-const NewestGenerator = 5
+// Version 5 draws the times, orders, settings and releases that version 4 fixes. Version 6 adds focused runs.
+const NewestGenerator = generate.FocusedVersion
+
+// DefaultGenerator is the version of sweeps that name none.
+const DefaultGenerator = 5
 
 // Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
 // new seed each time. The result depends only on its fields and the recipe.
@@ -75,6 +51,9 @@ type Swarm struct {
 	Extensions scenarios.Extensions
 
 	Generator int // the version that generates scenarios if there are no Bases; 0 means 1
+
+	// Themes restricts a sweep to focused runs of these; see Themes. The run of a given recipe does not depend on it.
+	Themes []string
 }
 
 // version returns that of the generator, or 0 if the scenarios are not generated.
@@ -112,6 +91,11 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 	set = scenarios.Settings{Seed: d.seed(), Nodes: w.Nodes, Set: w.Set, NoHashes: true}
 	v.generated = len(w.Bases) == 0
 	switch {
+	case r.Theme() != "" && !v.generated:
+		return s, set, v, fmt.Errorf("%s is a focused run, which is generated: remove the names of the scenarios", r)
+	case r.Theme() != "":
+		s, _ = generate.Focused(d, r.Theme())
+		set.Nodes, set.Brief = s.Nodes, true
 	case w.generatesAll():
 		s = generate.Scenario(generate.InTurn{Dice: d, Turn: w.turnOf(r[0])}, w.Generator)
 		set.Nodes = max(set.Nodes, s.Nodes)
@@ -135,7 +119,7 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 	for _, n := range r[1:] {
 		d := w.streamFor("mutate", n)
 		for range d.Int("mutations", 1, 3) {
-			changed := w.mutate(d, &s, &set)
+			changed := w.mutatorOf(r).mutate(d, &s, &set)
 			v.mutated = v.mutated || changed
 		}
 	}
@@ -152,6 +136,17 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 	}
 	return s, set, v, nil
 }
+
+// mutatorOf returns the swarm that mutates a run. A focused run keeps its size, and gets the faults of its own generator.
+func (w *Swarm) mutatorOf(r Recipe) *Swarm {
+	if r.Theme() == "" {
+		return w
+	}
+	return &Swarm{Generator: generate.FocusedVersion, Nodes: fixedSize}
+}
+
+// fixedSize stands for any value of Swarm.Nodes, with which mutations change no size.
+const fixedSize = 1
 
 func (w *Swarm) streamFor(what string, n int) stream {
 	return stream{generate.Stream{Rand: sim.Seed(w.Seed).Stream(fmt.Sprintf("sweep/%s/%d", what, n))}}

@@ -100,6 +100,9 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	if err := spec.CheckExtensions(o.Extensions); err != nil {
 		return SweepSummary{}, err
 	}
+	if err := o.CheckThemes(); err != nil {
+		return SweepSummary{}, err
+	}
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
@@ -116,7 +119,7 @@ func Sweep(ctx context.Context, o SweepOptions) (SweepSummary, error) {
 	w.sum = SweepSummary{Key: w.key(), Tally: map[results.Outcome]int{}, Sorts: map[string]int{}, First: map[string]SweepRun{}, Jobs: o.Jobs}
 	w.sum.Bases = make([]BaseTally, len(o.Bases))
 	for range o.Ahead {
-		w.recipes = append(w.recipes, Recipe{len(w.recipes)})
+		w.recipes = append(w.recipes, w.firstRecipe(len(w.recipes)))
 	}
 	w.pinInputs()
 	file := filepath.Join(o.Out, HistoryName)
@@ -287,7 +290,8 @@ func (w *sweep) merge(notify bool) error {
 		w.merged++
 		w.next = max(w.next, w.merged)
 		r.Fresh = w.corpus.feed(r.Recipe, r.Features)
-		if w.version() >= 3 && r.Inert() { // its mutations would mostly be idle too
+		isIdle := w.version() >= 3 && r.Inert() // its mutations would mostly be idle too
+		if isIdle || r.Recipe.Theme() != "" {   // a new focused run costs no more than a mutation, and has a pattern
 			w.corpus.drop(r.Recipe)
 		}
 		w.recipes = append(w.recipes, w.choose(len(w.recipes)))
@@ -332,9 +336,13 @@ func (w *sweep) addToBase(r *SweepRun) error {
 
 // choose returns the recipe of run n: newly generated, or a mutation of a corpus entry.
 func (w *sweep) choose(n int) Recipe {
+	first := w.firstRecipe(n)
+	if first.Theme() != "" {
+		return first
+	}
 	r := sim.Seed(w.Seed).Stream(fmt.Sprintf("sweep/choice/%d", n))
 	if r.Float64() < w.Fresh || len(w.corpus.entries) == 0 {
-		return w.aim(n)
+		return w.aim(first.Number())
 	}
 	return w.mutant(r, n)
 }
@@ -371,6 +379,9 @@ func (w *sweep) key() SweepKey {
 	if w.Against.Build != "" {
 		k.Names = append(k.Names, w.Against.key())
 	}
+	if len(w.Themes) > 0 {
+		k.Names = append(k.Names, themesKey+strings.Join(w.Themes, ","))
+	}
 	if w.generatesAll() {
 		k.Names = append(k.Names, fmt.Sprint(generatorKey, w.Generator))
 	}
@@ -382,6 +393,9 @@ func (w *sweep) key() SweepKey {
 
 // generatorKey precedes the version in the key of a sweep of generator 2 or later.
 const generatorKey = "generator="
+
+// themesKey precedes the themes in the key of a sweep that has only focused runs.
+const themesKey = "themes="
 
 // finish completes and stores the summary.
 func (w *sweep) finish() {

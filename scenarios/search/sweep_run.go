@@ -190,6 +190,9 @@ func (w *SweepOptions) RunOne(ctx context.Context, n int, r Recipe) (run *SweepR
 		}
 		run.Record, run.Plan = nil, nil
 	} else {
+		if run.Plan == nil { // it passed, but not with the same digest everywhere
+			run.Plan = planOf(s, set)
+		}
 		run.Sort = sortOf(run)
 		run.Log = external.LogTail(o.Evidence[external.LogName], maxFindingLog)
 	}
@@ -206,7 +209,7 @@ func (w *SweepOptions) Only(r Recipe, stop func() string) (o *scenarios.Outcome,
 	if err != nil {
 		return nil, false, err
 	}
-	set.Stop = stop
+	set.Stop, set.Brief = stop, false
 	set.Limits.MaxEvents = SweepEvents
 	set.Limits.MaxMem = w.Limits.MaxMem
 	set.Seat = w.Seat
@@ -245,12 +248,18 @@ func panicOutcome(s scenarios.Scenario, set scenarios.Settings, why string) (o *
 	r.Scenario, r.About, r.Build = s.Name, s.About, scenarios.Build()
 	r.Seed, r.Luck, r.Nodes = set.Seed, set.Luck, set.Nodes
 	defer func() { _ = recover() }() // why already has this panic
-	set.Seat = nil                   // it is no part of a plan
+	o.Plan = planOf(s, set)
+	return o
+}
+
+// planOf generates the plan file of a run again. It returns nil if that fails.
+func planOf(s scenarios.Scenario, set scenarios.Settings) (text []byte) {
+	set.Seat = nil // it is no part of a plan
 	plan, err := scenarios.NewPlan(s, set)
 	if err == nil {
-		o.Plan, _ = plan.Bytes()
+		text, _ = plan.Bytes()
 	}
-	return o
+	return text
 }
 
 // sortOf returns the key under which a sweep groups a run that did not pass, so that a bug that is found often is

@@ -86,9 +86,11 @@ type SweepSummary struct {
 	First       map[string]SweepRun // first finding of each kind
 	Shortest    map[string]SweepRun // of each kind, the saved finding with the fewest events
 	Repeated    int
-	Features    int // distinct features seen
-	Corpus      int // recipes that produced new features
-	Mutants     int // runs that were mutated
+	Features    int      // distinct features seen
+	Corpus      int      // recipes that produced new features
+	Mutants     int      // runs that were mutated
+	Focused     RunTally // the part of the runs that are focused
+	Broad       RunTally // the others
 	Moments     []Moment
 	Reach       []Reach
 	Cases       CaseTally
@@ -106,9 +108,33 @@ type SweepSummary struct {
 	ratios []float64 // run time with the observer divided by time without
 }
 
+// RunTally counts one kind of run.
+type RunTally struct {
+	Runs  int
+	Tally map[results.Outcome]int
+	Took  time.Duration // the sum of SweepRun.Took
+}
+
+func (t *RunTally) add(r *SweepRun) {
+	if t.Tally == nil {
+		t.Tally = map[results.Outcome]int{}
+	}
+	t.Runs++
+	t.Tally[r.Outcome]++
+	t.Took += r.Took
+}
+
+// TallyText formats the outcome counts, best first.
+func (t *RunTally) TallyText() string { return tallyText(t.Tally) }
+
 func (s *SweepSummary) add(r *SweepRun) {
 	s.Runs++
 	s.Tally[r.Outcome]++
+	if r.Recipe.Theme() != "" {
+		s.Focused.add(r)
+	} else {
+		s.Broad.add(r)
+	}
 	s.Events += r.Events
 	s.Cases.Add(r.Cases)
 	s.Excuses.add(r)
@@ -178,10 +204,11 @@ func (s *SweepSummary) Missing() (names []string, judged bool) {
 			names = append(names, m.Name)
 		}
 	}
-	return names, s.Key.drawn() && s.Runs >= s.EnoughRuns()
+	return names, s.Key.drawn() && s.Runs-s.Focused.Runs >= s.EnoughRuns()
 }
 
-// EnoughRuns returns the number of runs after which a generated sweep must have reached every coverage goal.
+// EnoughRuns returns the number of runs after which a generated sweep must have reached every coverage goal. Focused runs
+// do not count.
 func (s *SweepSummary) EnoughRuns() int {
 	if slices.ContainsFunc(s.Key.Names, func(name string) bool { return strings.HasPrefix(name, generatorKey) }) {
 		return 20_000 // the rarest Byzantine actions occur about once in 3,000 runs

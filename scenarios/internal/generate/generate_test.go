@@ -29,6 +29,10 @@ func TestEveryKindIsGenerated(t *testing.T) {
 			small++
 		}
 	}
+	s, _ := focused("map", 0)
+	for _, feature := range generate.FeaturesOf(&s) {
+		seen[feature] = true
+	}
 	omitted := map[string]bool{}
 	for _, o := range generate.NeverGenerated() {
 		omitted[o.Kind] = o.Why != ""

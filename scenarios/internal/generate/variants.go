@@ -76,6 +76,7 @@ var variantCycles = map[int]func() []variant{
 	3: sync.OnceValue(func() []variant { return newVariantCycle(3) }),
 	4: sync.OnceValue(func() []variant { return newVariantCycle(4) }),
 	5: sync.OnceValue(func() []variant { return newVariantCycle(5) }),
+	6: sync.OnceValue(func() []variant { return newVariantCycle(6) }),
 }
 
 // newVariantCycle lists every variant at least once, and every strategy at least twice as often as its weight.

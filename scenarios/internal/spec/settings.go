@@ -45,6 +45,7 @@ type Settings struct {
 	Stop     func() string // polled; a non-empty reason ends the run with the outcome unknown
 	Poison   bool
 	NoHashes bool // omit the per-event hashes with which a replay is compared
+	Brief    bool // a run that passes returns no plan file, which saves time in a search
 	Alone    bool // no other run shares the process, so its CPU time and memory are this run's; otherwise only wall time is reported
 
 	// ObserveLate says that Observe reads nothing but its events, and so may see them in batches, which makes the run faster.

@@ -1,0 +1,391 @@
+package generate
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
+)
+
+// theme is a part of the node at which a focused run aims.
+type theme struct {
+	name string
+	add  func(*focusedDraft) // chooses the subjects, and requires what every run of the theme has
+
+	strategies []string // some of its runs have one of these
+	work       []string // and one of these workloads
+	faults     []string // and up to two of these
+	apps       []string // that the strategy rule-breaker may attack
+	requests   []string // that its workloads and steps make, beside those of its subjects
+}
+
+var words = strings.Fields
+
+// themes lists the themes. A recipe holds an index of this list, so new ones go at its end.
+func themes() []theme {
+	const (
+		diskFaults = "tab-crash power-loss torn-step lost-disk full-disk bad-disk newer-disk restored-disk stalled-disk"
+		linkFaults = "lossy slow duplicate corrupt reorder hold one-way-cut partial-partition"
+		tabFaults  = "hidden-tab frozen-tab closed-tab late-tab sleep"
+	)
+	clocks := words("clock-skew clock-jump")
+	verification := func(name string) theme {
+		return theme{name: name, add: verifiedBy(name), strategies: words("cheater cheater cheater staller freeloader"), faults: words("tab-crash power-loss slow frozen-tab")}
+	}
+	application := func(name string, subjects ...string) theme {
+		return theme{name: name, add: inApplication(subjects...), strategies: words("rule-breaker"), apps: []string{name}}
+	}
+	validator := verification("validator")
+	validator.strategies = append(validator.strategies, "false-accuser")
+	chat := application("chat", "chat")
+	chat.apps, chat.work = []string{"chat", ""}, words("chat readers visits")
+	subscription := application("subscription")
+	subscription.add = (*focusedDraft).subscriptions
+
+	return []theme{
+		// Value types.
+		{name: "register", add: onOneOf("register", "values", "counter"), faults: clocks, strategies: words("timewarper")},
+		{name: "set", add: onOneOf("set")},
+		{name: "map", add: onOneOf("map")},
+		{name: "list", add: onOneOf("list")},
+		{name: "tree", add: onOneOf("tree")},
+		{name: "text", add: onOneOf("text")},
+		{name: "graph", add: (*focusedDraft).graph, work: words("queries clumsy graph"), strategies: words("misfit later-release")},
+
+		// Rights and keys, and rooms.
+		{name: "rights", add: (*focusedDraft).rights, work: words("duels membership"),
+			strategies: words("trespasser backdater accomplice usurper mutineer")},
+		{name: "grants", add: (*focusedDraft).grants, faults: clocks, strategies: words("soothsayer overstayer poacher glutton")},
+		{name: "keys", add: (*focusedDraft).keys, work: words("membership visits"), strategies: words("thief"), requests: words("sign_in")},
+		{name: "forks", add: onAnyValue, strategies: words("equivocator equivocator twin forger impostor framer replayer")},
+		{name: "rooms", add: (*focusedDraft).rooms, strategies: words("rule-breaker"), apps: words("messenger")},
+
+		// Applications, and files.
+		chat,
+		application("hub", "hub", "hub", "chat"),
+		application("goals", "goals"),
+		application("learn", "learn"),
+		application("editor", "editor"),
+		{name: "coediting", add: onOneOf("coediting")},
+		subscription,
+		application("links", "links", "links", "chat"),
+		{name: "trash", add: (*focusedDraft).trash},
+		{name: "calls", add: onOneOf("calls"), faults: words("lossy reorder duplicate")},
+		{name: "agents", add: (*focusedDraft).agents, requests: words("run_agent")},
+		{name: "files", add: (*focusedDraft).files, faults: words("full-disk slow lossy tab-crash bad-disk")},
+
+		// Strategies of verification.
+		verification("quorum"),
+		verification("adaptive"),
+		verification("spot-check"),
+		validator,
+		verification("bisection"),
+		{name: "jobs", add: (*focusedDraft).jobs, requests: append(workload.Analyses(), "search_index")},
+		{name: "public-tasks", add: (*focusedDraft).publicTasks, strategies: words("lying-worker colluder copier meddler")},
+
+		// Storage.
+		{name: "disk", add: (*focusedDraft).disk, work: words("backups"), faults: words(diskFaults)},
+		{name: "beacons", add: (*focusedDraft).beacons, faults: words(diskFaults), strategies: words("amnesiac laggard"),
+			requests: words("place_space view_quorum view_across")},
+		{name: "checkpoints", add: (*focusedDraft).checkpoints, faults: words("power-loss torn-step restored-disk stalled-disk clock-jump"),
+			strategies: words("double-voter"), requests: words("force_checkpoint upgrade_space")},
+
+		// Catching up, and rollouts.
+		{name: "catch-up", add: (*focusedDraft).catchUp, work: words("broadcasts"), faults: words(linkFaults + " " + tabFaults),
+			strategies: words("withholder hoarder boaster shuffler flooder censor sleeper squatter")},
+		{name: "connections", add: (*focusedDraft).connections, faults: words("nat-rebinding offline " + linkFaults + " " + tabFaults),
+			strategies: words("sybil eclipser interceptor divider downgrader fragmenter")},
+		{name: "rollout", add: (*focusedDraft).rollout, faults: words("bad-hosting bad-hosting full-disk bad-disk torn-step"), strategies: words("poisoner")},
+	}
+}
+
+// Themes lists the names of the themes, in their fixed order.
+func Themes() (names []string) {
+	for _, t := range themes() {
+		names = append(names, t.name)
+	}
+	return names
+}
+
+func themeNamed(name string) *theme { return &themes()[slices.Index(Themes(), name)] }
+
+// drawStrategy returns the kind of a run's strategy, or "". The more strategies a theme lists, the more of its runs have one.
+func (t *theme) drawStrategy(d needs.Dice) string {
+	const honestLots = 4
+	lot := d.Int("strategy", 0, len(t.strategies)+honestLots-1)
+	if lot >= len(t.strategies) {
+		return ""
+	}
+	return t.strategies[lot]
+}
+
+func valueSubjects() []string {
+	return words("register values counter set map list tree text relations")
+}
+
+func onOneOf(subjects ...string) func(*focusedDraft) {
+	return func(x *focusedDraft) { x.workOn(needs.Pick(x, "subject", subjects...)) }
+}
+
+func onAnyValue(x *focusedDraft) { onOneOf(valueSubjects()...)(x) }
+
+func inApplication(subjects ...string) func(*focusedDraft) {
+	return func(x *focusedDraft) {
+		x.workOn(subjects...)
+		x.focus.Operations = x.Int("moves", 6, 16) // each makes several requests
+		x.adminOneIn = 2
+	}
+}
+
+// then has the theme change the scenario once its hosts and patterns are known.
+func (x *focusedDraft) then(finish func(*spec.Scenario)) { x.finish = append(x.finish, finish) }
+
+func (x *focusedDraft) subscriptions() {
+	inApplication("subscription", needs.Pick(x, "subject", "subscription", "invitations"))(x)
+	x.adminOneIn = 1 // few of its requests are open to members
+	x.sometimes(needs.Beacons, 3)
+}
+
+func (x *focusedDraft) graph() {
+	x.workOn("relations", "relations", needs.Pick(x, "values", "register", "counter", "set", "text"))
+}
+
+// changeRights has users change each other's rights, while they write something whose fate shows who may.
+func (x *focusedDraft) changeRights(written string) {
+	x.workOn("rights", "rights", written)
+	x.sometimes(needs.Delegation, 3)
+	if !x.OneIn("no outsider", 3) {
+		x.Add(needs.Group{Name: "outsider", Count: 1, Parts: []needs.Part{needs.Writers}})
+	}
+}
+
+func (x *focusedDraft) rights() {
+	x.changeRights(needs.Pick(x, "written", "register", "set", "map", "text"))
+}
+
+func (x *focusedDraft) keys() {
+	x.Require(needs.Sealed)
+	x.changeRights(needs.Pick(x, "written", "messages", "messages", "register"))
+	x.People = 2
+}
+
+func (x *focusedDraft) grants() {
+	x.workOn(needs.Pick(x, "written", "register", "messages"))
+	if x.Has(needs.Quota) || x.strategy == nil && x.OneIn("quota", 4) {
+		x.Require(needs.Quota)
+		x.workOn("files")
+		return
+	}
+	x.RequireWork("passes")
+}
+
+func (x *focusedDraft) rooms() {
+	x.workOn("rooms", "rooms", "rooms")
+	if x.OneIn("changes of rights", 3) {
+		x.workOn("rights")
+	}
+	x.People = 2
+}
+
+// trash has users delete, restore and erase in one application. With checkpoints, the retention may end within the run.
+func (x *focusedDraft) trash() {
+	inApplication("trash", needs.Pick(x, "application", "chat", "goals", "learn", "editor", "rooms", "files", "hub"))(x)
+	if x.OneIn("no checkpoints", 3) {
+		return
+	}
+	x.Require(needs.Beacons)
+	x.then(func(s *spec.Scenario) {
+		s.Charters[0].Retention = needs.Pick(x, "retention", 15*time.Second, 15*time.Second, time.Minute)
+		if x.OneIn("tail", 2) {
+			s.Tail = erasureTail
+		}
+	})
+}
+
+func (x *focusedDraft) agents() {
+	x.workOn("messages")
+	x.addWork("agents")
+	x.work[len(x.work)-1].(*workload.Agents).Operations = x.Int("runs", 1, 2)
+}
+
+func (x *focusedDraft) files() {
+	inApplication(needs.Pick(x, "subject", "files", "files", "files", "files", "files", "ingestion"))(x)
+	x.sometimes(needs.Beacons, 3)
+	x.sometimes(needs.Bandwidth, 3)
+}
+
+// addTasks adds the workload of private tasks, after those that a strategy has required.
+func (x *focusedDraft) addTasks() *workload.Tasks {
+	x.addWork("tasks")
+	x.workOn("register")
+	if !x.Has(needs.WillingWorkers) && x.OneIn("any requests", 3) {
+		x.workOn("tasks", "tasks")
+	}
+	x.sometimes(needs.SlowDevices, 3)
+	x.sometimes(needs.OldRelease, 4) // the protocol of tasks differs from release to release
+	return x.work[slices.Index(x.Work, "tasks")].(*workload.Tasks)
+}
+
+// dismissValidators saves the host of the validators.
+func (x *focusedDraft) dismissValidators(t *workload.Tasks) {
+	x.Groups = slices.DeleteFunc(x.Groups, func(g needs.Group) bool { return slices.Contains(t.Validators, g.Name) })
+	t.Validators = nil
+}
+
+// verifiedBy returns a theme whose tasks all have one strategy of verification.
+func verifiedBy(verify string) func(*focusedDraft) {
+	return func(x *focusedDraft) {
+		x.Require(needs.DeviceJobs)
+		if verify == "bisection" || x.OneIn("long jobs", 4) {
+			x.Require(needs.LongJobs)
+		}
+		if x.Has(needs.Inexact) { // those are other jobs
+			x.Exclude(needs.LongJobs)
+		}
+		if verify != "quorum" { // only that strategy withstands a clique
+			x.Exclude(needs.LargeQuorum)
+		}
+		if x.OneIn("faulty device", 6) {
+			x.addFault(needs.Pick(x, "fault", "gpu-loss", "gpu-loss", "poisoned-model"))
+		}
+		if x.Has(needs.LongJobs) {
+			x.Exclude(needs.Inference)
+		}
+		t := x.addTasks()
+		t.Verify = []string{verify}
+		if t.Steps > 0 {
+			t.Size, t.Steps = 8, needs.Pick(x, "steps", 2, 5, 8, 19)
+		}
+		if slices.ContainsFunc(t.Kernels, func(job string) bool { return slices.Contains(workload.Analyses(), job) }) {
+			x.Exclude(needs.DeviceJobs) // analyses belong to the theme jobs
+		}
+		if verify != "validator" && (verify == "quorum" || x.OneIn("no validator", 2)) {
+			x.dismissValidators(t)
+		}
+	}
+}
+
+// jobs has tasks that query, index or analyse what users write.
+func (x *focusedDraft) jobs() {
+	t := x.addTasks()
+	*t = workload.Tasks{
+		Workers: t.Workers, Validators: t.Validators, Requesters: t.Requesters, Tasks: x.Int("tasks", 3, 8),
+		Deadline: t.Deadline, Priorities: t.Priorities, Burst: min(t.Burst, 4), Verify: needs.Some(x, "strategies", 2, "quorum", "adaptive"),
+	}
+	x.dismissValidators(t)
+	x.Work, x.work, x.Apps = []string{t.Kind()}, []workload.Spec{t}, nil // the users write what the jobs read
+	if x.OneIn("queries", 3) {
+		t.Kernels = []string{"graph.query", "graph.index", "graph.view"}
+		x.workOn("messages", "messages")
+		return
+	}
+	t.Kernels = needs.Some(x, "analyses", 2, workload.Analyses()...)
+	t.Linked = x.Maybe("linked", 2, 40, 90)
+	x.focus.Subjects = []string{"goals"}
+}
+
+func (x *focusedDraft) publicTasks() {
+	x.addWork("compute")
+	x.workOn("register")
+	if !x.Has(needs.WillingWorkers) && x.OneIn("any requests", 2) {
+		x.workOn("compute")
+	}
+}
+
+// disk lets hosts boot again and again from snapshots, packs and indexes.
+func (x *focusedDraft) disk() {
+	written := needs.Pick(x, "written", append(valueSubjects(), "text", "messages", "messages")...)
+	x.workOn(written, written, written, "storage")
+	x.then(func(s *spec.Scenario) {
+		if !x.OneIn("usual thresholds", 4) {
+			x.lowerThresholds(s)
+		}
+		groupNamed(s, needs.People).Index = x.OneIn("index", 2)
+		x.restart(s, needs.People, x.Time("restart", s.Duration/3, s.Duration*2/3), x.Int("restarts", 1, 3))
+	})
+}
+
+// beacons has users write to a space on beacons, and read it from a quorum or from outside, or while it moves.
+func (x *focusedDraft) beacons() {
+	x.Require(needs.Beacons)
+	onAnyValue(x)
+	switch use := needs.Pick(x, "use", "quorum", "quorum", "move", "across", "spares", ""); {
+	case x.strategy != nil || use == "":
+	case use == "spares":
+		x.addSetting(needs.Spares)
+	default:
+		x.RequireWork(use)
+	}
+}
+
+// checkpoints has users wait for their writes to be final, while an owner upgrades the space or an operator forces checkpoints.
+func (x *focusedDraft) checkpoints() {
+	x.Require(needs.Beacons)
+	x.workOn("messages", "messages", "finality")
+	switch use := needs.Pick(x, "use", "finality", "rights", upgradeKind, "operator"); {
+	case x.strategy != nil:
+	case use == "rights":
+		x.workOn("rights", "rights")
+	case use == "operator":
+		x.Require(withOperator)
+		x.Last(24 * time.Second)
+	default:
+		x.RequireWork(use)
+	}
+}
+
+// catchUp has hosts miss writes, in one long absence or in many short ones, and perhaps get them only over several hops.
+func (x *focusedDraft) catchUp() {
+	onOneOf("register", "register", "set", "text", "messages")(x)
+	x.focus.Operations = x.Int("moves", 16, 50)
+	x.sometimes(needs.Bandwidth, 4)
+	x.sometimes(needs.TwoSpaces, 8)
+	absences := 0
+	if x.strategy == nil && x.OneIn("many absences", 3) {
+		absences = x.Int("absences", 6, 30)
+		x.Last(time.Duration(absences) * x.Time("interval", 3*time.Second, 7*time.Second))
+		x.focus.Operations = 3 * absences
+	}
+	x.then(func(s *spec.Scenario) {
+		if absences > 0 {
+			x.supplyAbsences(s, absences)
+		}
+		onlyPeers := x.strategy == nil && len(s.Placements) == 0 && len(s.Spaces) == 1 && !x.hasOldHosts()
+		if onlyPeers && s.Nodes > 2 && !x.OneIn("own peers", 3) {
+			s.Topology = needs.Pick(x, "topology", "line", "line", "ring", "star")
+			s.Node.Receipts, s.Node.Gone = 1, 0
+		}
+	})
+}
+
+// supplyAbsences takes one user away again and again, while the links among the others last.
+func (x *focusedDraft) supplyAbsences(s *spec.Scenario, times int) {
+	who := fault.Who{Groups: []string{needs.Pick(x, "absent", x.focus.Groups...)}}
+	when := fault.When{Begin: earliestPattern, End: s.Duration}
+	length := (when.End - when.Begin) / time.Duration(2*times)
+	s.Faults = append(s.Faults, spec.Fault{Spec: needs.Pick[fault.Spec](x, "absence",
+		&fault.TabCrashSpec{Who: who, When: when, Times: times, Restart: fault.Restart{Least: length / 2, Most: length}},
+		&fault.TabCrashSpec{Who: who, When: when, Times: times, Restart: fault.Restart{Least: length / 2, Most: length}},
+		&fault.OfflineSpec{Who: who, When: when, Spells: fault.Spells{Count: times, Length: length}},
+	)})
+}
+
+func (x *focusedDraft) connections() {
+	x.workOn("register")
+	x.sometimes(needs.Signaling, 2)
+	x.then(func(s *spec.Scenario) {
+		if x.strategy == nil && !x.Has(needs.Signaling) && !x.hasOldHosts() && x.OneIn("small views", 2) { // as in a large space
+			s.Node.Membership.Active = 3
+		}
+	})
+}
+
+func (x *focusedDraft) rollout() {
+	x.addSetting(needs.Rollout)
+	x.Exclude(needs.OldRelease)
+	onAnyValue(x)
+}

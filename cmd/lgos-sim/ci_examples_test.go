@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -57,6 +58,34 @@ func TestCIExamples(t *testing.T) {
 				t.Errorf("want calls of %q, got %q", want, called)
 			}
 		})
+	}
+}
+
+// TestGitLabHasABaseline checks that each push to the default branch stores an empty code quality report. GitLab shows a merge
+// request's findings only if its target has a report too.
+func TestGitLabHasABaseline(t *testing.T) {
+	var jobs struct {
+		Baseline struct {
+			Rules     []struct{ If string }
+			Script    []string
+			Artifacts struct{ Reports struct{ Codequality string } }
+		} `yaml:"lgos-sim-quality-baseline"`
+	}
+	err := yaml.Unmarshal([]byte(contentOf(t, filepath.Join("..", "..", "scripts", "ci-examples", "gitlab-ci.yml"))), &jobs)
+	if err != nil {
+		t.Fatal(err)
+	}
+	job := jobs.Baseline
+	if len(job.Rules) != 1 || job.Rules[0].If != `$CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH` {
+		t.Errorf("the rules are %+v", job.Rules)
+	}
+	script := exec.Command("sh", "-c", strings.Join(job.Script, "\n"))
+	script.Dir = t.TempDir()
+	if err := script.Run(); err != nil {
+		t.Fatal(err)
+	}
+	if report := contentOf(t, filepath.Join(script.Dir, job.Artifacts.Reports.Codequality)); report != "[]\n" {
+		t.Errorf("the report is %q", report)
 	}
 }
 

@@ -8,7 +8,7 @@
     CGO_ENABLED: "0"
     GOFLAGS: -trimpath -gcflags=all=-dwarf=false # as in the Makefile, so that the base's build reuses the compiled packages
   before_script:
-    - go build -buildvcs=false -o bin/lgos-sim ./cmd/lgos-sim
+    - go build -buildvcs=false -ldflags "-X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$CI_COMMIT_SHA" -o bin/lgos-sim ./cmd/lgos-sim
   cache: # the nightly job records which runs reach which functions, and merge requests read that
     key: lgos-sim-corpus
     unprotect: true
@@ -47,6 +47,21 @@ lgos-sim-performance:
   script:
     - *base
     - bin/lgos-sim ci --strict --budget 15m --commit "$CI_COMMIT_SHA" --performance only --compare "$base" --fail-slower 25% --out lgos-sim-ci
+
+# A merge request shows code quality findings only if the commit of its target branch has a report too, so each gets an empty one.
+lgos-sim-quality-baseline:
+  stage: test
+  image: alpine:3
+  variables:
+    GIT_STRATEGY: none
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  script:
+    - echo '[]' >gl-code-quality-report.json
+  artifacts:
+    expire_in: never
+    reports:
+      codequality: gl-code-quality-report.json
 
 # Start this one from a pipeline schedule. It has new seeds each night, and older bugs fail it too.
 lgos-sim-nightly:

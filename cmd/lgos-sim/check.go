@@ -46,7 +46,7 @@ The exit code is 3 if any file has a mistake, or with --strict a warning, and ot
 			}
 			var result error
 			for _, name := range args {
-				err := checkScenario(cmd.OutOrStdout(), cmd.ErrOrStderr(), name, settings, strict)
+				err := checkScenario(newPrinter(cmd.OutOrStdout()), cmd.ErrOrStderr(), name, settings, strict)
 				if _, stopped := errors.AsType[scenarios.Stopped](err); stopped {
 					return err
 				} else if err != nil {

@@ -76,7 +76,7 @@ both builds behave the same; 3 usage or setup error.`,
 			if err != nil {
 				return err
 			}
-			if _, err := io.WriteString(cmd.OutOrStdout(), r.Text()); err != nil {
+			if _, err := io.WriteString(newPrinter(cmd.OutOrStdout()), r.Text()); err != nil {
 				return err
 			}
 			page, err := r.Page(args[0])

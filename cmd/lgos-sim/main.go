@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/logtext"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -60,6 +61,9 @@ func execute(ctx context.Context, args []string, stdout, stderr io.Writer) (code
 			code = exitFail
 		}
 	}()
+	if !isTerminal(stderr) { // errors and warnings quote users' files
+		stderr = logtext.Writer{To: stderr}
+	}
 	root := newRoot()
 	root.SetArgs(args)
 	root.SetOut(stdout)

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
+	"github.com/lifegraph-os/lgos-sim/internal/logtext"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -30,6 +31,9 @@ func newPrinter(w io.Writer) *printer {
 	colour := isTerminal(w) && os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
 	return &printer{Writer: w, colour: colour, warned: map[string]bool{}}
 }
+
+// Write keeps users' text from acting as a command to a CI system.
+func (p *printer) Write(b []byte) (int, error) { return logtext.Writer{To: p.Writer}.Write(b) }
 
 // withVerbose adds -v to a command that prints runs with printerOf.
 func withVerbose(cmd *cobra.Command) *cobra.Command {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/logtext"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -26,7 +27,7 @@ func (r roster) group(h sim.HostID) string {
 	if h == 0 || int(h) > len(r) || r[h-1].Absent {
 		return ""
 	}
-	return r[h-1].Group
+	return logtext.OneLine(r[h-1].Group)
 }
 
 // byGroup splits those hosts that take part by their groups, in the order of each group's first host.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/logtext"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -37,6 +38,24 @@ func GroupNames(s *Scenario) (names []string) {
 		names = append(names, g.Name)
 	}
 	return names
+}
+
+// checkNamesAreOneLine refuses names that would break the lines of an output. Validate does not, since stored plans may have them.
+func checkNamesAreOneLine(s *Scenario) error {
+	var errs []error
+	check := func(key, name string) {
+		if strings.ContainsFunc(name, logtext.IsControl) {
+			errs = append(errs, fmt.Errorf("%s: %q has a line break or another control character; remove it", key, name))
+		}
+	}
+	check("name", s.Name)
+	for i, name := range s.Spaces {
+		check(itemPath("spaces", i), name)
+	}
+	for i, g := range s.Groups {
+		check(itemPath("groups", i)+".name", g.Name)
+	}
+	return errors.Join(errs...)
 }
 
 // checkGroupNames finds all unknown groups that workloads and faults name. Generating the plan would stop at the first

@@ -39,7 +39,7 @@ func Read(file string, b []byte, x Extensions, dryRun func(Scenario) error) (Sce
 	fillDefaults(&s, doc)
 	warnOfIgnored(&s, doc)
 	warnOfDeadNetwork(&s, doc)
-	err := errors.Join(Validate(&s), checkGroupNames(&s), readScript(&s, doc))
+	err := errors.Join(Validate(&s), checkNamesAreOneLine(&s), checkGroupNames(&s), readScript(&s, doc))
 	if len(s.Work)+len(s.Steps) == 0 {
 		err = errors.Join(err, errors.New("work: the scenario needs at least one workload, or steps"))
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/change"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -35,6 +36,9 @@ type ciFlags struct {
 	shard, base, maxMem, failSlower    string
 	against                            againstFlags
 	undirected                         bool
+
+	clone        string // the top folder of the source of lgos-sim, if the working folder is in it
+	testedCommit string // the hash of --commit, if that clone has it, and this binary has its node
 }
 
 func newCI() *cobra.Command {
@@ -66,8 +70,11 @@ that you name. With --fail-slower, the job fails if one is worse by more than th
 If only the estimate is, ci adds seeds, and at last exits 2. To make this a job of its own, give it
 --performance only, and give the search --performance off.
 
-With --base, a failure of a generated run is shrunk and tried with that build at several network
-seeds. If it violates the same properties, it is reported as "older", and does not fail the job.
+In a clone of lgos-sim, ci exits 2 if this binary was built from another node than that of --commit.
+Without --commit, or if the clone lacks that commit, the node must be that of the working folder.
+
+With --base, each failing run is tried with that build too. If it fails there in the same way, it is
+reported as "older", and does not fail the job. A failure of a new or changed file always counts.
 
 If --base is a git revision and node/ has changed since, a directed search replaces the further
 seeds: ci builds the working folder with probes in the changed code, varies the runs that reach
@@ -80,16 +87,16 @@ that no longer fails produces a warning.
 
 With --seeds and no --budget, the same commit gives the same result on any machine.
 Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans and scenarios ran, a
-vacuous or invalid run, or an undecided --fail-slower; 3 usage or setup error.`,
+vacuous or invalid run, an undecided --fail-slower, or another node; 3 usage or setup error.`,
 		Example: `  lgos-sim ci --budget 15m --base HEAD~1 --commit $(git rev-parse HEAD)
-  lgos-sim ci --performance only --compare HEAD~1 --fail-slower 25% --commit 3c2042c
+  lgos-sim ci --performance only --compare HEAD~1 --fail-slower 25%
   lgos-sim ci --seeds 100 --commit 3c2042c --known known-failures.yaml
   lgos-sim ci scenarios/ --strict --shard 2/4 --budget 5m --commit 3c2042c
   lgos-sim ci partition-heal mine.yaml --budget 2m --commit 3c2042c`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
 	fs := cmd.Flags()
-	fs.StringVar(&f.Commit, "commit", "", "`SHA` whose first 7 digits seed all runs (default: this build's commit)")
+	fs.StringVar(&f.Commit, "commit", "", "`SHA` of the commit to test, whose first 7 digits seed all runs\n(default: this build's commit)")
 	fs.Uint64Var(&f.Seed, "seed", 0, "derive all seeds from `N` instead, such as the number of a nightly job")
 	fs.DurationVar(&f.Budget, "budget", 0, "total wall-clock time (default: 10m, or no limit with --seeds\nor --performance only)")
 	fs.IntVar(&f.Runs, "seeds", 0, "number of sweep runs, and the most directed ones or further seeds;\n0 leaves it to the budget (also --runs)")
@@ -106,7 +113,7 @@ vacuous or invalid run, or an undecided --fail-slower; 3 usage or setup error.`,
 	fs.StringVar(&f.compare, "compare", "auto", "compare with `OTHER`: an lgos-sim binary, a git revision, none,\nor auto (the previous commit, given a budget\nor --fail-slower)")
 	fs.StringVar(&f.failSlower, "fail-slower", "", "exit 1 if delays or bytes exceed OTHER's by over `PERCENT`, as in 25%")
 	fs.StringVar((*string)(&f.Performance), "performance", string(ci.PerformanceOn), "`MODE` of the comparison of delays and bytes: on, off,\nor only (no plans, scenarios or sweep)")
-	fs.StringVar(&f.base, "base", "", "do not count failures of generated runs that `REV` has too:\na git revision or an lgos-sim binary")
+	fs.StringVar(&f.base, "base", "", "do not count failures that `REV` has too:\na git revision or an lgos-sim binary")
 	fs.BoolVar(&f.undirected, "undirected", false, "do not direct the search at the changes since --base")
 	fs.StringVar(&f.Corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --base, otherwise filled")
 	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
@@ -128,7 +135,7 @@ func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
 	}
 	err := r.Write(f.Out)
 	if err == nil {
-		err = f.publish(p, r)
+		err = f.publish(cmd.OutOrStdout(), r) // the printer would disarm the annotations
 	}
 	if err != nil {
 		return errors.Join(cause, err)
@@ -157,6 +164,7 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		noEffect{f.onlyPerformance() && len(args) == 0, "nodes", "with --performance only, unless you name scenarios"},
 		noEffect{f.Seed == 0, "seed", "because 0 stands for the commit's seed"},
 	)
+	commitIsGiven := f.Commit != ""
 	err := f.options(cmd.ErrOrStderr(), args)
 	if err == nil && cmd.Flags().Changed("fail-slower") {
 		err = f.readFailSlower()
@@ -175,10 +183,9 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
+	f.clone = change.CloneAround(".")
 	f.comparing(dir)
-	if f.base != "" {
-		f.Base = func(ctx context.Context) (*search.Predecessor, error) { return basePredecessor(ctx, f.base, dir) }
-	}
+	f.useBase(cmd.ErrOrStderr(), dir)
 	f.Context = cmd.Context()
 	swept := args
 	f.Again = func(ctx context.Context, seed uint64, r search.Recipe) (string, error) {
@@ -201,28 +208,29 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	}
 	fmt.Fprintf(p, "ci of commit %s · seed %d%s\n", f.Commit, seed, f.shardText())
 	f.direct()
+	err = f.checkNode(commitIsGiven)
+	p.row("binary  ", f.Binary())
+	if err != nil {
+		return nil, err
+	}
 	return ci.Run(f.Options)
 }
 
 func (f *ciFlags) onlyPerformance() bool { return f.Performance == ci.PerformanceOnly }
 
-// direct sets the revision at whose changes the search is directed, or says why it cannot be.
+// direct sets the revision at whose changes the search is directed, or the reason why it cannot be.
 func (f *ciFlags) direct() {
-	if f.base == "" || f.Own || f.onlyPerformance() {
-		return
-	}
-	built := scenarios.Build().Commit
 	switch {
+	case f.base == "":
+	case f.Own:
+		f.Undirected = "only the named scenarios run"
 	case f.undirected:
+		f.Undirected = "--undirected is given"
 	case exists(f.base):
-		f.Say("the search is not directed: --base is a binary, not a git revision")
-	case built != "" && !sameNode(f.Context, built):
-		f.Say(fmt.Sprintf("the search is not directed: this binary is of commit %.7s, and HEAD has another node", built))
+		f.Undirected = "--base is a binary, not a git revision"
 	default:
 		f.Since = f.base
-		return
 	}
-	f.Corpus = ""
 }
 
 func (f *ciFlags) readFailSlower() error {
@@ -239,29 +247,6 @@ func (f *ciFlags) shardText() string {
 		return ""
 	}
 	return " · shard " + f.Shard.String()
-}
-
-// comparing says with what the runs are compared, if with anything. That auto finds nothing is said, and no mistake.
-func (f *ciFlags) comparing(dir string) {
-	autoApplies := f.Budget > 0 || f.FailSlower != nil || f.onlyPerformance()
-	if f.compare == "none" || f.compare == "auto" && !autoApplies {
-		return
-	}
-	f.Before = func(ctx context.Context) (*search.Predecessor, error) {
-		if f.compare != "auto" {
-			return predecessor(ctx, "--compare", f.compare, dir)
-		}
-		other, why := before(ctx, f.Commit)
-		if why == "" {
-			b, err := predecessor(ctx, "--compare", other, dir)
-			if err == nil {
-				return b, nil
-			}
-			why = err.Error()
-		}
-		f.Say("behaviour is not compared: " + why)
-		return nil, nil
-	}
 }
 
 // sweep returns the flags with which lgos-sim sweep makes the same runs as ci's sweep.
@@ -336,9 +321,6 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 		if err != nil {
 			return err
 		}
-		if len(args) > 0 {
-			printError(stderr, "warning: --base has no effect, since failures of named scenarios always count")
-		}
 	}
 	if f.Corpus != "" && len(args) > 0 {
 		return errors.New("--corpus is about generated runs: remove the flag or the names")
@@ -404,7 +386,7 @@ func (f *ciFlags) findPrograms(cmd *cobra.Command) error {
 // publish tells the system that runs this.
 func (f *ciFlags) publish(w io.Writer, r *ci.Report) error {
 	if f.annotations == "github" {
-		for _, a := range r.Annotations() {
+		for _, a := range r.GitHubAnnotations() {
 			fmt.Fprintln(w, a.GitHub())
 		}
 	}

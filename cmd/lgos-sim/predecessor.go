@@ -57,11 +57,6 @@ func isRevision(ctx context.Context, name string) bool {
 	return err == nil
 }
 
-// sameNode reports whether git has a commit, and its node is that of HEAD.
-func sameNode(ctx context.Context, commit string) bool {
-	return gitrepo.Command(ctx, "", "diff-tree", "--quiet", commit, "HEAD", "--", ":/node").Run() == nil
-}
-
 // before returns the revision to compare this build with: its own commit if there are uncommitted changes, or else the
 // parent. If git does not have that revision, it returns why instead.
 func before(ctx context.Context, commit string) (revision, why string) {
@@ -72,6 +67,11 @@ func before(ctx context.Context, commit string) (revision, why string) {
 	if revision = commit; !b.Dirty || !hasSourceChanges(ctx, commit) {
 		revision += "~1"
 	}
+	return fetched(ctx, revision)
+}
+
+// fetched returns a revision to compare with if git has it, or else why there is none.
+func fetched(ctx context.Context, revision string) (_, why string) {
 	if !isRevision(ctx, revision) {
 		return "", fmt.Sprintf("git cannot find %s (a shallow clone?): fetch it, or give --compare OTHER or --compare none", revision)
 	}

@@ -71,8 +71,8 @@ func TestGitIsOnlyRead(t *testing.T) {
 	if hasSourceChanges(t.Context(), "HEAD") || !hasSourceChanges(t.Context(), "HEAD~1") {
 		t.Error("want changes since HEAD~1, and none since HEAD, whose files were only touched")
 	}
-	if !sameNode(t.Context(), "HEAD") || sameNode(t.Context(), "HEAD~1") {
-		t.Error("want the same node in HEAD only")
+	if node, err := change.ReadCommit(t.Context(), ".", "HEAD~1"); string(node["node/a.go"]) != "package node\n" {
+		t.Errorf("the node of HEAD~1 is %q, %v", node, err)
 	}
 	if _, err := change.Since(t.Context(), ".", "HEAD~1"); err != nil {
 		t.Error(err)

@@ -16,6 +16,7 @@ type Page struct {
 	Outcome    results.Outcome
 	Facts      []Fact        // such as the seed
 	Took, CPU  time.Duration // 0 if not known
+	Remarks    []string      // sentences about what was tested, and how
 	Warnings   []string      // why the result may be incomplete or not green, apart from the findings
 	Unfinished bool          // the phases have not counted all their runs, so frequencies have no denominator
 
@@ -69,6 +70,9 @@ func (p *Page) Add(shard string, part *Page) {
 	p.Compared += part.Compared
 	p.Unfinished = p.Unfinished || part.Unfinished
 	p.Warnings = append(p.Warnings, qualified(part.Warnings)...)
+	for _, remark := range part.Remarks {
+		entry(&p.Remarks, remark, func(other string) bool { return other == remark })
+	}
 	if part.Older != "" {
 		p.Older = part.Older
 	}

@@ -22,8 +22,8 @@ type Annotation struct {
 	Text  string
 }
 
-// Annotations returns findings as errors, known failures that still fail as notices, and as warnings: older findings, changed
-// behaviour, stale or expired known failures, unfinished work, and changed lines that no run reached.
+// Annotations returns findings as errors; as notices, what ran and the known failures that still fail; and as warnings: older findings,
+// changed behaviour, stale or expired known failures, unfinished work, and changed lines that no run reached.
 func (r *Report) Annotations() (list []Annotation) {
 	for _, f := range r.allFindings() {
 		a := Annotation{Level: "error", Title: fmt.Sprintf("%s fails in %s", f.Kind.Checker, f.Run), File: f.File, Text: fmt.Sprintf("%s\nshrunk %s\n%s\n%s", f.Why, f.ShrinkText(), f.Line, f.Replay)}
@@ -50,6 +50,7 @@ func (r *Report) Annotations() (list []Annotation) {
 	if r.Untold > 0 {
 		list = append(list, Annotation{Level: "error", Title: "more failures", Text: plural.Count(r.Untold, "more distinct failure") + ", not shrunk or explained"})
 	}
+	list = append(list, r.remarkAnnotations()...)
 	for i := range r.Known {
 		f := &r.Known[i]
 		a := Annotation{Level: "notice", Title: fmt.Sprintf("known: %s in %s", f.Known.subject(), f.Known.Scenario), File: relativePath(f.Known.File), Line: f.Known.Line, Text: f.String() + "\n" + f.Known.Reason}
@@ -75,6 +76,30 @@ func (r *Report) Annotations() (list []Annotation) {
 		list = append(list, Annotation{Level: "warning", Title: "unfinished runs", Text: strings.TrimSpace(r.unfinished() + "\n" + r.advice())})
 	}
 	return append(list, r.unreachedAnnotations()...)
+}
+
+// shownPerLevel is how many annotations of a level GitHub shows for a step. It drops the rest without a word.
+const shownPerLevel = 10
+
+// GitHubAnnotations returns as many Annotations as GitHub shows. If a level has more, its last one counts the rest.
+func (r *Report) GitHubAnnotations() (list []Annotation) {
+	all := r.Annotations()
+	total, seen := map[string]int{}, map[string]int{}
+	for _, a := range all {
+		total[a.Level]++
+	}
+	for _, a := range all {
+		seen[a.Level]++
+		switch n := seen[a.Level]; {
+		case n < shownPerLevel || total[a.Level] == shownPerLevel:
+			list = append(list, a)
+		case n == shownPerLevel:
+			title := plural.Count(total[a.Level]-n+1, "more "+a.Level)
+			text := fmt.Sprintf("GitHub shows only %d. See the job's summary, or %s.", shownPerLevel, results.ReportName)
+			list = append(list, Annotation{Level: a.Level, Title: title, Text: text})
+		}
+	}
+	return list
 }
 
 // allFindings returns the findings, followed by the older ones and the changes of behaviour.

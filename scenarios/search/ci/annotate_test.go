@@ -113,3 +113,39 @@ func TestMarkdown(t *testing.T) {
 		}
 	}
 }
+
+func TestGitHubShowsEveryAnnotation(t *testing.T) {
+	for _, c := range []struct {
+		places int
+		last   string
+	}{{30, "24 more warnings"}, {7, "no run reached node/a.go:7"}} {
+		r := report(t) // it has 3 other warnings
+		r.Binary, r.Directed = "commit 0123456", &search.DirectedSummary{Lines: c.places}
+		for line := 1; line <= c.places; line++ {
+			r.Directed.Unreached = append(r.Directed.Unreached, search.LineRange{File: "node/a.go", First: line, Last: line})
+		}
+		titles := map[string][]string{}
+		for _, a := range r.GitHubAnnotations() {
+			titles[a.Level] = append(titles[a.Level], a.Title)
+		}
+		if w := titles["warning"]; len(w) != 10 || w[9] != c.last || len(titles["error"]) != 2 || len(titles["notice"]) != 2 {
+			t.Errorf("%d places: %q", c.places, titles)
+		}
+		if got, want := len(r.codeQuality()), c.places+7; got != want {
+			t.Errorf("GitLab's report has %d entries, want %d", got, want)
+		}
+	}
+}
+
+func TestNoticesReachTheSummary(t *testing.T) {
+	o := options(t, sourceOf(t, "tiny", "duration: 3s\ngroups: [{name: a, count: 1, role: owner}, {name: b, count: 1, role: member}]\nsteps: [{at: 1s, by: a, do: graph_create, with: {type: note}}]\n"))
+	o.Runs, o.Undirected, o.Corpus = 1, "for a reason", "no-such-corpus"
+	var said []string
+	o.Say = func(what string) { said = append(said, what) }
+	r := do(t, o)
+	for _, text := range []string{strings.Join(said, "\n"), r.Markdown()} {
+		if strings.Count(text, "not directed: for a reason") != 1 || strings.Count(text, "the corpus no-such-corpus does not exist") != 1 {
+			t.Errorf("want each note once in\n%s", text)
+		}
+	}
+}

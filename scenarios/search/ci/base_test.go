@@ -31,6 +31,7 @@ func runnerWithBase(t *testing.T, script string) *runner {
 	}
 	r := &runner{ctx: t.Context(), time: newBudget(time.Nanosecond), seen: map[failureKey]*Find{}}
 	r.Out = t.TempDir()
+	r.CheckUnchanged = func(context.Context, string) error { return nil }
 	r.Base = func(context.Context) (*search.Predecessor, error) {
 		if script == "" {
 			return nil, errors.New("it does not compile")
@@ -79,11 +80,13 @@ func TestBase(t *testing.T) {
 		{"the base violates one of two", baseFails, two, false, results.Fail, "does not violate compute/consent"},
 		{"the base refuses the plan", "echo unknown field; exit 3", one, false, results.Fail, "unknown field"},
 		{"there is no base", "", one, false, results.Fail, "it does not compile"},
-		{"a user's file", baseFails, one, true, results.Fail, "## Failure 1"},
+		{"a user's file", baseFails, one, true, results.Pass, "## Older finding 1"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := runnerWithBase(t, c.base)
-			r.Own = c.own
+			if r.Own = c.own; c.own {
+				r.Scenarios = []Source{broken(t)}
+			}
 			found(t, r, c.violated...)
 			found(t, r, c.violated...)
 			all := r.report.allFindings()
@@ -106,12 +109,65 @@ func TestBase(t *testing.T) {
 			t.Error(r.report.Markdown())
 		}
 	})
-	t.Run("a scenario always counts", func(t *testing.T) {
-		r := runnerWithBase(t, baseFails)
-		runs := []Trial{{Outcome: results.Fail, Kinds: kindsOf(&o.Record), Record: &o.Record, plan: o.Plan}}
-		err := r.collectFindings(runs, roundsPhase)
-		if err != nil || r.report.Outcome() != results.Fail || r.base != nil {
-			t.Errorf("%v\n%s", err, r.report.Markdown())
+	const atOtherSeeds = `grep -qs luck: "$2" && { ` + baseFails + "; }; "
+	const samePlan = `[ "$1" = run ] && cp "$0.plan" "$9/plan.yaml"; `
+	src := broken(t)
+	for _, c := range []struct {
+		name, phase, base string
+		changed           bool
+		want              results.Outcome
+		says              string
+	}{
+		{"a scenario", scenariosPhase, baseFails, false, results.Pass, "1 run: 1 older"},
+		{"a round", roundsPhase, baseFails, false, results.Pass, "## Older finding 1"},
+		{"a plan", plansPhase, baseFails, false, results.Pass, "1 run: 1 older"},
+		{"a changed scenario", scenariosPhase, baseFails, true, results.Fail, "broken.yaml has changed"},
+		{"a changed plan", plansPhase, baseFails, true, results.Fail, "p.yaml has changed"},
+		{"a scenario, at another network seed", scenariosPhase, samePlan + atOtherSeeds + basePasses, false, results.Pass, "1 older"},
+		{"a plan, at another network seed", plansPhase, atOtherSeeds + basePasses, false, results.Fail, "in this plan"},
+		{"the commit makes another plan", scenariosPhase, `[ "$1" = replay ] && { ` + baseFails + "; }; " + basePasses, false, results.Fail, "its own version"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			r := runnerWithBase(t, c.base)
+			base, _ := r.Base(t.Context())
+			if err := os.WriteFile(base.Binary+".plan", o.Plan, 0o644); err != nil {
+				t.Fatal(err)
+			}
+			r.Scenarios = []Source{src}
+			if c.changed {
+				r.CheckUnchanged = func(_ context.Context, file string) error { return errors.New(file + " has changed") }
+			}
+			run := Trial{Scenario: "broken", Outcome: results.Fail, Kinds: kindsOf(&o.Record), Record: &o.Record, plan: o.Plan, source: &src}
+			if c.phase == plansPhase {
+				run.File, run.source = "p.yaml", nil
+			}
+			r.report.Scenarios = []Trial{run}
+			err := r.collectFindings(r.report.Scenarios, c.phase)
+			if err != nil || r.report.Outcome() != c.want || !strings.Contains(r.report.Markdown(), c.says) || shows(r.report.suites(), results.Fail) != (c.want == results.Fail) {
+				t.Errorf("want %s and %q, got %v and\n%s", c.want, c.says, err, r.report.Markdown())
+			}
+		})
+	}
+	t.Run("a panic", func(t *testing.T) {
+		rec := *search.PanicRecord("host 3 panicked: oops\n  at f")
+		for says, older := range map[string]bool{"host 3 panicked: oops": true, "host 3 panicked: other": false} {
+			r := runnerWithBase(t, `printf 'fail    `+says+`\ndigest  0\n'`)
+			if err := r.tryOnBase(failedRun{&Find{}, drawnName, o.Plan, &rec}); (err == nil) != older {
+				t.Errorf("the base says %q: %v", says, err)
+			}
+		}
+	})
+	t.Run("shrinking leads to an older bug", func(t *testing.T) {
+		small, err := scenarios.ReadPlan("small", o.Plan)
+		if err != nil {
+			t.Fatal(err)
+		}
+		small.Scenario.Name = "small"
+		r := runnerWithBase(t, `grep -q 'name: small' "$2" && { `+baseFails+"; }; "+basePasses)
+		r.time = newBudget(0)
+		err = r.tryOnBase(failedRun{&Find{Shrunk: &search.Shrunk{Plan: small}}, drawnName, o.Plan, &o.Record})
+		if _, isNew := errors.AsType[notOnBase](err); !isNew {
+			t.Errorf("this build fails with every network seed and the base with none, but: %v", err)
 		}
 	})
 }

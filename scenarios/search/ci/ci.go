@@ -55,8 +55,8 @@ type Options struct {
 	Again  func(ctx context.Context, seed uint64, r search.Recipe) (digest string, err error)
 	Line   func(seed uint64, r search.Recipe) string
 
-	// Before, if set, returns an earlier build with which passing runs are compared. It returns nil if there is no such
-	// build.
+	// Before, if set, returns an earlier build with which passing runs are compared. If there is no such build, it returns nil,
+	// and may give the reason as a NoEarlierBuild.
 	Before func(context.Context) (*search.Predecessor, error)
 
 	// FailSlower, if set, is the share by which a delay or a count of bytes may be worse than in the build of Before.
@@ -65,14 +65,22 @@ type Options struct {
 	// Performance leaves out the comparison of delays and bytes, or everything else, so that each can be a job of its own.
 	Performance Performance
 
-	// Base, if set, returns the build that the commit is based on. A failure of a generated run that this build shows too
-	// is an older finding, and does not count. It is called at the first such failure.
+	// Base, if set, returns the build that the commit is based on. A failure that this build shows too is an older finding, and does
+	// not count. It is called at the first failure.
 	Base func(context.Context) (*search.Predecessor, error)
+
+	// CheckUnchanged returns an error unless the base has the file of a plan or a scenario as it is now, with all that it names.
+	// Only then is a failure of that file tried on the base. If it is nil, none is.
+	CheckUnchanged func(ctx context.Context, file string) error
 
 	// Since, if set, is a git revision. A search that is directed at the node's changes since then replaces the rounds. This program
 	// must have been built from the module in the working folder. Corpus, if set, is a folder that this search reads. Without
 	// Since, ci fills it. Neither applies if Own is set.
 	Since, Corpus string
+
+	Undirected string   // if set, why the search is not directed although there is a base; Since and Corpus then do not apply
+	NodeOf     string   // if set, the source that the caller has found this program's node to be built from, as in "commit 3c2042c"
+	Notes      []string // the caller's own notices, for Say and the report
 
 	Phase func(*Report, string) // called at the start of each phase
 	Tell  func(*Find)           // called for each finding, once it is shrunk and explained
@@ -127,6 +135,10 @@ type Report struct {
 
 	Directed *search.DirectedSummary // nil unless the search was directed or filled a corpus
 
+	Binary     string   // what Options.Binary returns
+	Undirected string   // why the search was not directed; empty if it was, or if there was nothing to direct
+	Notices    []string // what Options.Say has received, apart from what other fields hold
+
 	untold      []*Find         // the Untold failures
 	coverage    triage.Coverage // of the plans, scenarios, rounds and sweep
 	failedSmall int             // see runner.failedSmall
@@ -156,6 +168,9 @@ type runner struct {
 	base    *search.Predecessor
 	baseErr error       // why there is no base
 	hung    atomic.Bool // a run left a goroutine spinning, so no more runs start
+
+	notices       notices
+	whyNotEarlier string // why Before gave no build, if it said so
 
 	director    *search.Director // nil without probes
 	failedSmall []Trial          // scenarios that failed at their test size; guarded by grading
@@ -227,7 +242,7 @@ func (o *Options) RootSeed() (uint64, error) {
 func (o *Options) newReport() Report {
 	seed, _ := o.RootSeed() // 0 if the commit is the mistake
 	return Report{
-		Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard,
+		Commit: o.Commit, Seed: seed, Budget: o.Budget, Nodes: cmp.Or(o.Nodes, SmallNodes), Shard: o.Shard, Binary: o.Binary(),
 		noSearch: o.Performance == PerformanceOnly,
 	}
 }
@@ -261,6 +276,9 @@ func Run(o Options) (*Report, error) {
 	}
 	for i := range o.Known {
 		r.known = append(r.known, Fate{Known: &o.Known[i], Expired: o.Known[i].Expired(o.Today)})
+	}
+	for _, text := range o.Notes {
+		r.say(text)
 	}
 	err = r.phases()
 	if r.director != nil {
@@ -296,6 +314,7 @@ func (r *runner) phases() (err error) {
 func (r *runner) snapshot(err error) *Report {
 	p := r.report
 	p.Known = r.known
+	p.Notices = r.notices.all()
 	p.Interrupted = r.ctx.Err() != nil
 	p.Took = time.Since(r.time.began).Round(time.Millisecond)
 	p.CPU = r.cpuSpent().Round(time.Millisecond)

@@ -226,7 +226,7 @@ func TestKnownFailures(t *testing.T) {
 	for _, a := range r.Annotations() {
 		said = append(said, a.Level+" "+a.Title)
 	}
-	if strings.Join(said, ", ") != "notice known: compute in broken, warning known: policy in broken" {
+	if strings.Join(said, ", ") != "notice the binary that ran, notice known: compute in broken, warning known: policy in broken" {
 		t.Errorf("%s", said)
 	}
 	b, err := os.ReadFile(filepath.Join(o.Out, JUnitName))

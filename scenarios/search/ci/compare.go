@@ -2,6 +2,7 @@ package ci
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -111,6 +112,18 @@ func (c *Comparison) countRepeat(kind search.Kind) {
 	}
 }
 
+// NoEarlierBuild is an error of Options.Before that does not end ci. It says why there is no earlier build.
+type NoEarlierBuild string
+
+func (e NoEarlierBuild) Error() string { return string(e) }
+
+func (r *runner) nothingToCompare() string {
+	if r.whyNotEarlier == "" {
+		return "there is no earlier build"
+	}
+	return "there is nothing to compare with: " + r.whyNotEarlier
+}
+
 // findEarlierBuild sets r.before, if there is an earlier build. It asks for one only once.
 func (r *runner) findEarlierBuild(ctx context.Context) (err error) {
 	if r.before != nil || r.Before == nil {
@@ -121,6 +134,11 @@ func (r *runner) findEarlierBuild(ctx context.Context) (err error) {
 		return nil
 	}
 	r.Before = nil
+	if why, none := errors.AsType[NoEarlierBuild](err); none {
+		r.whyNotEarlier = string(why)
+		r.say(r.nothingToCompare())
+		return nil
+	}
 	if err != nil && ctx.Err() != nil { // without an error, the comparison was optional
 		r.report.Left = append(r.report.Left, "the comparison with an earlier build: "+cutBudget)
 		return nil

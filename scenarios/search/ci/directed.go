@@ -21,8 +21,17 @@ const buildDivisor = 3
 
 // buildProbes prepares the directed search, or says why there is none.
 func (r *runner) buildProbes() error {
-	if r.Own || r.Since == "" && r.Corpus == "" {
+	switch {
+	case r.Undirected != "":
+		r.notDirected(r.Undirected)
 		return nil
+	case r.Own:
+		return nil
+	case r.Since == "":
+		r.notDirected("there is no --base")
+		if r.Corpus == "" {
+			return nil
+		}
 	}
 	var share time.Duration
 	if r.Budget > 0 {
@@ -32,10 +41,10 @@ func (r *runner) buildProbes() error {
 	defer cancel()
 	seed := sim.Seed(r.report.sweepSeed()).Stream("ci/directed").Uint64()>>12 + 1
 	swarm := search.Swarm{Seed: seed, Nodes: r.Nodes, Generator: search.DefaultGenerator, Against: r.Against}
-	d, err := search.NewDirector(ctx, search.DirectedOptions{Swarm: swarm, Since: r.Since, Corpus: r.Corpus, Jobs: r.Jobs, Say: r.Say})
-	consequence := "the search is not directed: "
+	d, err := search.NewDirector(ctx, search.DirectedOptions{Swarm: swarm, Since: r.Since, Corpus: r.Corpus, Jobs: r.Jobs, Say: r.say})
+	explain := r.notDirected
 	if r.Since == "" {
-		consequence = "the corpus is not filled: "
+		explain = func(why string) { r.say("the corpus is not filled: " + why) }
 	}
 	switch {
 	case err == nil:
@@ -43,9 +52,9 @@ func (r *runner) buildProbes() error {
 		r.report.testSizes = r.directs() && r.Nodes == 0 && r.Against.Build == ""
 	case r.ctx.Err() != nil:
 	case ctx.Err() != nil:
-		r.say(consequence + "the probes were not built within a third of the search time")
+		explain("the probes were not built within a third of the search time")
 	default:
-		r.say(consequence + err.Error())
+		explain(err.Error())
 	}
 	return nil
 }
@@ -85,8 +94,14 @@ func (r *runner) directed() error {
 	}
 	slices.SortFunc(r.failedSmall, func(a, b Trial) int { return cmp.Compare(a.Name, b.Name) })
 	err := r.collectFindings(r.failedSmall, directedPhase)
-	if err != nil || r.time.over() {
+	if err != nil {
 		return err
+	}
+	if r.time.over() {
+		if r.directs() {
+			r.notDirected(cutBudget)
+		}
+		return nil
 	}
 	defer r.time.limitToDirectedShare()()
 	if r.directs() {
@@ -138,9 +153,6 @@ func (r *runner) directedFound(run *search.DirectedRun) error {
 	}
 	isNew := slices.ContainsFunc(kinds, func(k search.Kind) bool { return r.seen[keyOf(k, results.Fail, scenario)] == nil })
 	if isNew && !r.director.Confirm(r.ctx, run) {
-		return nil
-	}
-	if r.countAsOlder(directedPhase, kinds, run.Plan, rec) {
 		return nil
 	}
 	f := &Find{Outcome: results.Fail, Phase: directedPhase, Run: run.Name, Why: rec.Why, Runs: r.started + run.Number + 1}

@@ -7,11 +7,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// The most places of unreached lines in each output. GitHub shows only ten warnings of a step.
+// The most places of unreached lines in each output.
 const (
 	unreachedInTerminal = 20
 	unreachedInSummary  = 200
-	unreachedAnnotated  = 50
 )
 
 // hasChange reports whether the runs were probed for changed lines.
@@ -77,8 +76,7 @@ func (r *Report) unreachedAnnotations() (list []Annotation) {
 	if !r.Shard.whole() {
 		level = "notice"
 	}
-	places := r.Directed.Unreached
-	for _, place := range places[:min(len(places), unreachedAnnotated)] {
+	for _, place := range r.Directed.Unreached {
 		list = append(list, Annotation{
 			Level: level, Title: r.Shard.qualify("no run reached " + place.String()), File: place.File, Line: place.First,
 			Text: "No plan, scenario or directed run executed this changed code, so ci says nothing about it.",

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
+	"github.com/lifegraph-os/lgos-sim/internal/logtext"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -66,6 +67,7 @@ type Find struct {
 	line        int                // in source
 	key         failureKey
 	older       bool // it is one of Report.Older
+	ofScenario  bool // its first run is of a scenario that nothing has mutated, so the command run can make it
 	onlyPlan    bool // its first run can be replayed only from the artifact
 }
 
@@ -88,18 +90,28 @@ func keyOf(k search.Kind, o results.Outcome, scenario string) failureKey {
 func (r *runner) collectFindings(runs []Trial, phase string) error {
 	var failed []*Trial
 	for i := range runs {
-		if runs[i].Outcome != results.Pass && len(runs[i].Kinds) > 0 {
+		counts := runs[i].Outcome == results.Fail || runs[i].Outcome != results.Pass && phase != roundsPhase
+		if counts && len(runs[i].Kinds) > 0 {
 			failed = append(failed, &runs[i])
 		}
 	}
 	events := func(t *Trial) uint64 { return cmp.Or(t.Record, &results.Record{}).Events }
 	slices.SortStableFunc(failed, func(a, b *Trial) int { return cmp.Compare(events(a), events(b)) })
 	for _, run := range failed {
-		f, err := r.addFinding(run.Kinds, &Find{Outcome: run.Outcome, Phase: phase, Run: run.Name, File: run.File, Why: run.Why, Line: run.Line, Runs: r.started}, run.Scenario, run.Seed, run.plan, run.Record)
+		f := &Find{Outcome: run.Outcome, Phase: phase, Run: run.Name, File: run.File, Why: run.Why, Line: run.Line, Runs: r.started, ofScenario: run.source != nil}
+		f, err := r.addFinding(run.Kinds, f, run.Scenario, run.Seed, run.plan, run.Record)
 		if err != nil {
 			return err
 		}
 		run.Find = f
+		if !f.older {
+			continue
+		}
+		r.excuseAsOlder(run)
+		mustBeWhole := phase == plansPhase || phase == scenariosPhase
+		if mustBeWhole && run.Record.Cut != "" && run.Record.Broke == "" {
+			r.report.Left = append(r.report.Left, run.Name+": it was stopped after an older failure")
+		}
 	}
 	return nil
 }
@@ -123,8 +135,12 @@ func byRelevance(kinds []search.Kind, rec *results.Record) []search.Kind {
 }
 
 // addFinding makes a failing run a new finding. If all its failures were seen before, it counts the run for the first
-// of them instead.
+// of them instead. The result is an older finding only if the base fails in this very run.
 func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed uint64, plan []byte, rec *results.Record) (*Find, error) {
+	run := failedRun{f, scenario, plan, rec}
+	if older := r.countAsOlder(run, kinds); older != nil {
+		return older, nil
+	}
 	kinds = byRelevance(kinds, rec)
 	key := func(k search.Kind) failureKey { return keyOf(k, f.Outcome, scenario) }
 	i := slices.IndexFunc(kinds, func(k search.Kind) bool { return r.seen[key(k)] == nil })
@@ -160,7 +176,7 @@ func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed 
 	r.report.Finds = append(r.report.Finds, f)
 	err := r.investigate(f, plan, rec)
 	if err == nil {
-		r.blame(f, plan, rec)
+		r.blame(run)
 	}
 	r.checkpoint()
 	if r.Tell != nil && err == nil {
@@ -351,7 +367,7 @@ func (f *Find) Text() string {
 	var b strings.Builder
 	b.WriteString(results.Row(fmt.Sprintf("%-8s", f.label()), f.reason()))
 	if f.where() != "" {
-		fmt.Fprintln(&b, "at      "+f.where())
+		fmt.Fprintln(&b, "at      "+logtext.OneLine(f.where()))
 	}
 	b.WriteString(results.Row("found   ", f.Found()))
 	for _, why := range f.also {
@@ -370,8 +386,8 @@ func (f *Find) Text() string {
 	default:
 		b.WriteString(results.Row("story   ", "none: "+f.Untold))
 	}
-	fmt.Fprintln(&b, "first   "+f.Line)
-	fmt.Fprintln(&b, "replay  "+f.Replay)
+	fmt.Fprintln(&b, "first   "+logtext.OneLine(f.Line))
+	fmt.Fprintln(&b, "replay  "+logtext.OneLine(f.Replay))
 	return b.String()
 }
 

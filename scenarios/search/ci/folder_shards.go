@@ -124,7 +124,7 @@ func (r *Report) mergeShards(dir string) (rendered, error) {
 	all.Page.Outcome = all.Outcome
 	all.Page.Facts = append(all.Page.Facts, triage.Fact{Label: "Shards in this folder", Text: fmt.Sprintf("%d of %d", len(shards), r.Shard.Count)})
 	if len(shards) > 1 {
-		all.Summary = fmt.Sprintf("# lgos-sim, %d of %d shards: %s\n\nCommit `%s`.\n\n", len(shards), r.Shard.Count, all.Outcome, r.Commit)
+		all.Summary = fmt.Sprintf("# lgos-sim, %d of %d shards: %s\n\nCommit %s.\n\n", len(shards), r.Shard.Count, all.Outcome, r.commitSpan())
 	}
 	all.Summary += strings.Join(summaries, "\n")
 	return all, nil

@@ -69,6 +69,9 @@ func (r *Report) suites() (all []results.Suite) {
 	if outcome := r.Outcome(); outcome != results.Pass && !shows(all, outcome) {
 		all = append(all, r.ownSuite(outcome, r.otherReasons()))
 	}
+	for i := range all {
+		all[i].Properties = append(all[i].Properties, r.remarkProperties()...)
+	}
 	return all
 }
 
@@ -154,6 +157,9 @@ func (run *Trial) suite(name, class string) results.Suite {
 			if c.Known == "" && run.Excused() { // a failure that no checker owns
 				c.Known = strings.Join(sortedValues(run.Known), "; ")
 			}
+		}
+		if run.older && c.Outcome != results.Pass && c.Known == "" {
+			c.Known = "the base fails too: " + run.Why
 		}
 		if run.Find != nil && c.Outcome != results.Pass && c.Known == "" {
 			c.Text += "\n" + run.Find.Text()

@@ -14,6 +14,14 @@ type note struct {
 	text  string
 }
 
+// allNotes returns the notes after the notices, which the terminal has shown at their time.
+func (r *Report) allNotes() (list []note) {
+	for _, text := range r.Notices {
+		list = append(list, note{"note", text})
+	}
+	return append(list, r.notes()...)
+}
+
 // notes returns what was left out or had nothing to do, and the warnings.
 func (r *Report) notes() (list []note) {
 	for _, text := range omittedTexts(r.Omitted) {

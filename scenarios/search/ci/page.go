@@ -18,6 +18,7 @@ const comparisonPhase = "the comparison"
 func (r *Report) page() triage.Page {
 	p := r.emptyPage(r.Outcome())
 	p.Took, p.CPU, p.Unfinished = r.Took, r.CPU, r.Error != ""
+	p.Remarks = r.remarks()
 	p.Warnings = r.pageWarnings()
 	p.Compared = r.Compared.Same + r.Compared.Other
 	p.Older = "The base fails in the same way, so these do not fail the job."
@@ -42,7 +43,7 @@ func (r *Report) page() triage.Page {
 		})
 	}
 	p.Coverage.Add(r.coverage)
-	for _, n := range r.notes() {
+	for _, n := range r.allNotes() {
 		p.Notes = append(p.Notes, triage.Fact{Label: n.label, Text: n.text})
 	}
 	for _, entry := range r.Left {

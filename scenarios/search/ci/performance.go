@@ -96,7 +96,7 @@ func (r *runner) comparePerformance() error {
 		}
 	}
 	if r.before == nil {
-		r.leaveGateUndecided(cmp.Or(r.whyStopped(ctx), "there is no earlier build"))
+		r.leaveGateUndecided(cmp.Or(r.whyStopped(ctx), r.nothingToCompare()))
 		return nil
 	}
 	p.with = r.before.Name

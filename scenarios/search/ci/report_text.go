@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/logtext"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -35,7 +36,7 @@ func (r *Report) Text() string {
 		b.WriteString(results.Row("sweep   ", r.SweepText()))
 	}
 	for _, f := range r.Older {
-		fmt.Fprintf(&b, "older   %s in %s: %s\n", f.Kind, plural.Count(f.Times, "run"), f.Replay)
+		fmt.Fprintf(&b, "older   %s in %s: %s\n", f.Kind, plural.Count(f.Times, "run"), logtext.OneLine(f.Replay))
 	}
 	for i := range r.Known {
 		f := &r.Known[i]
@@ -143,7 +144,7 @@ func phaseText(list []Trial) string {
 	for i := range list {
 		tally[list[i].label()]++
 	}
-	for _, w := range []string{"as expected", "known", "vacuous", "unknown", "invalid", "fail", wordCut} {
+	for _, w := range []string{"as expected", "known", "older", "vacuous", "unknown", "invalid", "fail", wordCut} {
 		if n := tally[w]; n > 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, w))
 		}
@@ -161,6 +162,8 @@ func (run *Trial) label() string {
 	switch {
 	case run.Outcome == results.Pass:
 		return "as expected"
+	case run.older:
+		return "older"
 	case run.Excused():
 		return "known"
 	case run.unfinished:

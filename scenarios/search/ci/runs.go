@@ -33,6 +33,7 @@ type Trial struct {
 	Idle     string // what had nothing to do in how many of the scenario's seeds, if anything had in its first
 
 	plan       []byte
+	older      bool // the base fails too, which Known says
 	unfinished bool // ci stopped it or never started it; Why says why
 	took       time.Duration
 
@@ -44,7 +45,7 @@ type Trial struct {
 	missing string // the model that it turned out to need, if this machine lacks one
 }
 
-// Excused reports whether the run has failures and all of them are known.
+// Excused reports whether the run has failures and all of them are known, or older.
 func (r *Trial) Excused() bool {
 	return r.Outcome != results.Pass && len(r.Kinds) == 0 && len(r.Known) > 0
 }
@@ -94,12 +95,6 @@ func (r *runner) begin(phase string) {
 	r.checkpoint()
 	if r.Phase != nil {
 		r.Phase(&r.report, phase)
-	}
-}
-
-func (r *runner) say(what string) {
-	if r.Say != nil {
-		r.Say(what)
 	}
 }
 
@@ -174,6 +169,9 @@ func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outc
 	}
 	var beat atomic.Int64 // heartbeat: counts the run's calls of Stop
 	limits := scenarios.Limits{MaxEvents: maxEvents, MaxMem: r.MaxMem, MaxWallFailed: r.time.failedRunLimit()}
+	if r.Base != nil && len(r.report.Finds) == 0 { // the failure may be older, and a new one may follow it
+		limits.MaxWallFailed = 0
+	}
 	set := scenarios.Settings{Device: "cpu", Limits: limits, Stop: func() string {
 		beat.Add(1)
 		return cut()

@@ -93,8 +93,7 @@ func (r *runner) rounds() error {
 		planned := len(runs)
 		runs = slices.DeleteFunc(runs, func(t Trial) bool { return t.unfinished && t.Why == cutBudget })
 		r.started -= planned - len(runs)
-		failed := slices.DeleteFunc(slices.Clone(runs), func(t Trial) bool { return t.Outcome != results.Fail })
-		if err := r.collectFindings(failed, roundsPhase); err != nil {
+		if err := r.collectFindings(runs, roundsPhase); err != nil {
 			return err
 		}
 		if err := r.compareBuilds(runs, roundsPhase); err != nil {

@@ -88,7 +88,7 @@ func (r *runner) omit(s Source, why string) {
 
 func (r *runner) sayOmitted(list []Omitted) {
 	for _, text := range omittedTexts(list) {
-		r.say("left out " + text)
+		r.sayOnly("left out " + text)
 	}
 }
 

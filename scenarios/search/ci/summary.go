@@ -1,6 +1,7 @@
 package ci
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -15,9 +16,12 @@ const maxStory = 16 << 10
 func (r *Report) Markdown() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# %s: %s\n\n", r.Shard.qualify("lgos-sim"), r.Outcome())
-	fmt.Fprintf(&b, "Commit `%s`, seed %d, %s in %s (%s of CPU).\n", r.Commit, r.Seed, r.budgetText(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
+	fmt.Fprintf(&b, "Commit %s, seed %d, %s in %s (%s of CPU).\n", r.commitSpan(), r.Seed, r.budgetText(), results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))
+	for _, remark := range r.remarks() {
+		fmt.Fprintf(&b, "\n%s\n", cell(remark))
+	}
 	if r.Error != "" {
-		fmt.Fprintf(&b, "\nci did not finish:\n\n```text\n%s\n```\n", strings.ReplaceAll(r.Error, "```", "'''"))
+		fmt.Fprintf(&b, "\nci did not finish:\n\n%s", codeBlock(r.Error))
 	}
 	if !r.noSearch {
 		r.writeTotals(&b)
@@ -41,7 +45,7 @@ func (r *Report) Markdown() string {
 	if len(r.Known) > 0 {
 		b.WriteString("\n## Known failures\n\n| entry | failure | reason | status |\n|---|---|---|---|\n")
 		for _, f := range r.Known {
-			fmt.Fprintf(&b, "| %s:%d | %s in %s, seeds %s | %s | %s |\n", cell(f.Known.File), f.Known.Line, f.Known.subject(), cell(f.Known.Scenario), f.Known.Seeds, cell(f.Known.Reason), cell(f.String()))
+			fmt.Fprintf(&b, "| %s:%d | %s in %s, seeds %s | %s | %s |\n", cell(f.Known.File), f.Known.Line, cell(f.Known.subject()), cell(f.Known.Scenario), f.Known.Seeds, cell(f.Known.Reason), cell(f.String()))
 		}
 	}
 	if r.Needed > 0 {
@@ -97,7 +101,7 @@ func (r *Report) writeNotPassed(b *strings.Builder) {
 }
 
 func (r *Report) writeNotes(b *strings.Builder) {
-	for i, n := range r.notes() {
+	for i, n := range r.allNotes() {
 		if i == 0 {
 			b.WriteString("\n## Notes\n\n")
 		}
@@ -137,8 +141,10 @@ func (f *Find) markdown(b *strings.Builder, title string) {
 	if len(story) > maxStory {
 		story = strings.ToValidUTF8(story[:maxStory], "") + "…\n"
 	}
-	fmt.Fprintf(b, "\n```text\n%s```\n", strings.ReplaceAll(story, "```", "'''"))
+	fmt.Fprintf(b, "\n%s", codeBlock(story))
 }
+
+func (r *Report) commitSpan() string { return codeSpan(cmp.Or(r.Commit, "unknown")) }
 
 // budgetText describes the time budget.
 func (r *Report) budgetText() string {
@@ -146,18 +152,4 @@ func (r *Report) budgetText() string {
 		return "no time limit"
 	}
 	return fmt.Sprintf("budget %v", r.Budget)
-}
-
-// cell escapes text for one line or table cell of Markdown.
-func cell(text string) string {
-	return strings.NewReplacer("|", `\|`, "\n", " ", "\r", " ", "<", "&lt;", "`", "'").Replace(text)
-}
-
-// codeSpan formats a command as inline code, between more backticks than it has in a row.
-func codeSpan(command string) string {
-	fence := "`"
-	for strings.Contains(command, fence) {
-		fence += "`"
-	}
-	return fence + strings.NewReplacer("\n", " ", "\r", " ").Replace(command) + fence
 }

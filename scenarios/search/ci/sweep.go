@@ -60,8 +60,8 @@ func (r *runner) sweep() error {
 	limits.MaxWall, limits.MaxWallFailed = r.time.runLimit(), r.time.failedRunLimit()
 	o := search.SweepOptions{
 		Swarm: swarm, Strict: r.Strict, Fresh: swarm.DefaultFresh(), Runs: r.Runs, Jobs: r.Jobs, Out: dir, Repeat: r.Repeat,
-		SaveAll: r.hasBase() || len(r.known) > 0, // only its record shows what else a run with an excused failure violates
-		Limits:  limits, Say: r.Say,
+		SaveAll: r.Base != nil || len(r.known) > 0, // only its record shows what else a run with an excused failure violates
+		Limits:  limits, Say: r.say,
 		Found: func(s search.SweepRun) {
 			if err := r.sweepFound(s); err != nil && wrong == nil {
 				wrong = err
@@ -171,9 +171,6 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	}
 	if kinds, _ = r.splitKnown(rec, s.Scenario, s.Seed); len(kinds) == 0 {
 		r.report.Excused++
-		return nil
-	}
-	if r.countAsOlder(sweepPhase, kinds, plan, rec) {
 		return nil
 	}
 	_, err = r.addFinding(kinds, f, s.Scenario, s.Seed, plan, rec)

@@ -44,6 +44,9 @@ func Run[S string | scenarios.Scenario](t *testing.T, scenario S, o Options) {
 	for _, warning := range scenarios.Warnings(r.scenario) {
 		t.Log("warning:", warning)
 	}
+	for _, ignored := range scenarios.IgnoredSettings(r.scenario, o.Settings) {
+		t.Log("warning:", ignored)
+	}
 	ranges, err := quantity.Ranges(cmp.Or(o.Seeds, "1..3"))
 	if err != nil {
 		t.Fatalf("Options.Seeds: %v", err)

@@ -46,6 +46,9 @@ func Sweep[S string | scenarios.Scenario](t *testing.T, scenario S, o SweepOptio
 	for _, warning := range scenarios.Warnings(r.scenario) {
 		t.Log("warning:", warning)
 	}
+	for _, ignored := range scenarios.IgnoredSettings(r.scenario, scenarios.Settings{Nodes: swarm.Nodes, Set: o.Set}) {
+		t.Log("warning:", ignored)
+	}
 	sweep := search.SweepOptions{
 		Swarm: swarm, Fresh: swarm.DefaultFresh(), Runs: cmp.Or(o.Runs, 100), Out: t.TempDir(),
 		Say:  func(what string) { t.Log("warning:", what) },

@@ -149,6 +149,16 @@ func keys(s *Scenario) []key {
 	return all
 }
 
+// WorkloadValues returns the present value of a key of --set, once for each workload or set of workloads that offers it.
+func WorkloadValues(s *Scenario, key string) (values []string) {
+	for _, o := range workload.Options(s.workloads()) {
+		if o.Name == key {
+			values = append(values, o.Default)
+		}
+	}
+	return values
+}
+
 func (s *Scenario) workloads() []workload.Spec {
 	specs := make([]workload.Spec, len(s.Work))
 	for i, w := range s.Work {

@@ -27,7 +27,14 @@ type gossipFlags struct {
 
 func newBenchGossip() *cobra.Command {
 	f := gossipFlags{GossipOptions: bench.GossipOptions{Current: true}}
-	cmd := benchCommand("gossip", "Compare broadcast strategies: reliability, redundancy, hops, latency, bytes", f.check, f.measure,
+	var cmd *cobra.Command
+	check := func() error { return f.checkAndWarn(cmd) }
+	measure := func(ctx context.Context, say func(string)) (benchTable, error) {
+		t, err := f.measure(ctx, say)
+		warnOfEqualResults(cmd, t.(bench.GossipTable))
+		return t, err
+	}
+	cmd = benchCommand("gossip", "Compare broadcast strategies: reliability, redundancy, hops, latency, bytes", check, measure,
 		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GossipTable).CSV() }})
 	cmd.Example = "  lgos-sim bench gossip --strategy plumtree,gossipsub --nodes 100 --degree 8,12,16 --repeat 10\n" +
 		"  lgos-sim bench gossip --scenario my-network.yaml --degree 5,12 --loss 1%,5%\n" +
@@ -78,6 +85,19 @@ func scenarioHash(cmd *cobra.Command) (string, error) {
 	return bench.ScenarioHash(s)
 }
 
+// checkAndWarn checks the flags, and warns of the settings that fall short.
+func (f *gossipFlags) checkAndWarn(cmd *cobra.Command) error {
+	err := f.check()
+	if err != nil {
+		return err
+	}
+	f.Stop = interrupted(cmd.Context())
+	for _, warning := range f.Warnings() {
+		printError(cmd.ErrOrStderr(), "warning: "+warning)
+	}
+	return nil
+}
+
 func (f *gossipFlags) check() error {
 	f.Set = map[string][]string{}
 	for _, l := range f.loss {
@@ -122,6 +142,17 @@ func (f *gossipFlags) measure(ctx context.Context, say func(string)) (benchTable
 	t, err := bench.Gossip(f.GossipOptions)
 	t.AllMetrics = f.all
 	return t, keepFinished(ctx, err, len(t.Cases))
+}
+
+// warnOfEqualResults prints the warnings with which the table ends, if CSV or JSON is printed in its place.
+func warnOfEqualResults(cmd *cobra.Command, t bench.GossipTable) {
+	printsTable := cmd.Flag("csv").Value.String() != stdout && cmd.Flag("json").Value.String() != stdout
+	if printsTable {
+		return
+	}
+	for _, warning := range t.Warnings() {
+		printError(cmd.ErrOrStderr(), "warning: "+warning)
+	}
 }
 
 // degreeRemark explains why gossip rows of this build have no counterpart, if the other side has them without a degree.

@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"io"
 
 	"github.com/spf13/cobra"
 
@@ -46,7 +45,7 @@ The exit code is 3 if any file has a mistake, or with --strict a warning, and ot
 			}
 			var result error
 			for _, name := range args {
-				err := checkScenario(newPrinter(cmd.OutOrStdout()), cmd.ErrOrStderr(), name, settings, strict)
+				err := checkScenario(cmd, name, settings, strict)
 				if _, stopped := errors.AsType[scenarios.Stopped](err); stopped {
 					return err
 				} else if err != nil {
@@ -67,12 +66,13 @@ The exit code is 3 if any file has a mistake, or with --strict a warning, and ot
 }
 
 // checkScenario generates a scenario's plan, and prints its warnings and its size.
-func checkScenario(stdout, stderr io.Writer, name string, settings scenarios.Settings, strict bool) error {
+func checkScenario(cmd *cobra.Command, name string, settings scenarios.Settings, strict bool) error {
+	stdout, stderr := newPrinter(cmd.OutOrStdout()), cmd.ErrOrStderr()
 	s, err := findScenario(name)
 	if err != nil {
 		return err
 	}
-	warned := reportWarnings(stderr, name, s, strict)
+	warned := firstError(reportWarnings(stderr, name, s, strict), reportSettings(cmd, s, settings, strict))
 	p, err := scenarios.NewPlan(s, settings)
 	if _, located := errors.AsType[yamlfile.Problems](err); located {
 		return err

@@ -47,7 +47,7 @@ both builds behave the same; 3 usage or setup error.`,
 			if err != nil {
 				return err
 			}
-			if opts.Set, err = f.settings(t); err != nil {
+			if opts.Set, err = f.settings(cmd, t); err != nil {
 				return err
 			}
 			if opts.Moments < 0 || opts.Moments == 1 || opts.Moments > 1000 || opts.Tries < 1 || opts.Tries > 1000 {

@@ -146,6 +146,7 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	root.PersistentPreRun = func(cmd *cobra.Command, _ []string) {
 		warnOfZeroFlags(cmd)
 		warnOfEmptyFlags(cmd)
+		warnOfKeptExcuses(cmd)
 	}
 	return root
 }

@@ -45,7 +45,7 @@ func (f *momentFlags) runToMoment(cmd *cobra.Command, run string, notes io.Write
 	if t.external() {
 		return nil, fmt.Errorf("%s has external nodes, which show their state only to clients; trace prints their replies", run)
 	}
-	set, err := f.replay.settings(t)
+	set, err := f.replay.settings(cmd, t)
 	if err != nil {
 		return nil, err
 	}

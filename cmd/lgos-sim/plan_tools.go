@@ -33,7 +33,7 @@ func (f *replayFlags) findPlan(cmd *cobra.Command, arg string) (*target, error) 
 	if err != nil {
 		return nil, err
 	}
-	set, err := f.settings(t)
+	set, err := f.settings(cmd, t)
 	if err != nil || t.plan != nil {
 		return t, err
 	}

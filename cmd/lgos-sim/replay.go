@@ -74,7 +74,7 @@ step has its recorded digest, and 1 at the first that does not. --until also tak
 }
 
 // settings returns the settings of a replay. Flags cannot override what a plan fixes, but --no-excuse changes the target.
-func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
+func (f *replayFlags) settings(cmd *cobra.Command, t *target) (scenarios.Settings, error) {
 	if t.plan != nil && (f.nodes != 0 || len(f.set) > 0) {
 		return scenarios.Settings{}, fmt.Errorf("the plan fixes nodes and settings: remove --nodes and --set")
 	}
@@ -87,6 +87,11 @@ func (f *replayFlags) settings(t *target) (scenarios.Settings, error) {
 		out.Limits.MaxEvents = t.record.Bound // a run that --max-events ended stops at the same event
 	}
 	f.noExcuse.applyTo(t)
+	if t.plan == nil {
+		seeded := out
+		seeded.Seed = t.seed
+		warnOfSettings(cmd, t.scenario, seeded)
+	}
 	return out, firstError(err, checkWorkers(out))
 }
 
@@ -109,7 +114,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if f.ignoreRecord {
 		t.record = nil
 	}
-	set, err := f.settings(t)
+	set, err := f.settings(cmd, t)
 	if err != nil {
 		return err
 	}

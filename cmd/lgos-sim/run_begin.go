@@ -56,6 +56,9 @@ func (f *runFlags) prepare(cmd *cobra.Command, args []string) (*workOrder, error
 	if err != nil {
 		return nil, err
 	}
+	if err := f.reportSettings(cmd, jobs, set); err != nil {
+		return nil, err
+	}
 	several := len(jobs) > 1
 	if several && f.profile {
 		return nil, fmt.Errorf("--profile covers the whole process: give one scenario and one seed")
@@ -75,6 +78,19 @@ func (f *runFlags) prepare(cmd *cobra.Command, args []string) (*workOrder, error
 		}
 	}
 	return &workOrder{jobs: jobs, set: set, out: out, inputs: inputs}, f.checkOutputs(jobs, out, inputs)
+}
+
+// reportSettings checks --set once for each scenario and size.
+func (f *runFlags) reportSettings(cmd *cobra.Command, jobs []job, set scenarios.Settings) error {
+	differOnlyInSeed := func(a, b job) bool {
+		return a.file == b.file && a.scenario.Name == b.scenario.Name && a.nodes == b.nodes
+	}
+	var refused error
+	for _, j := range slices.CompactFunc(slices.Clone(jobs), differOnlyInSeed) {
+		set.Seed, set.Nodes = j.seed, cmp.Or(j.nodes, f.nodes)
+		refused = cmp.Or(refused, reportSettings(cmd, j.scenario, set, f.strict))
+	}
+	return refused
 }
 
 // begin prepares the work and replaces the results of an earlier run, which a killed command could not do later.

@@ -144,6 +144,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	if err := f.reportSettings(cmd, &o); err != nil {
+		return err
+	}
 	o.InputFiles = append(o.InputFiles, flagInputs(cmd)...)
 	if !cmd.Flags().Changed("fresh") {
 		o.Fresh = o.DefaultFresh()

@@ -147,7 +147,7 @@ func (f *replayFlags) traceRun(cmd *cobra.Command, arg string, hosts []string, t
 	if err != nil {
 		return err
 	}
-	set, err := f.settings(t)
+	set, err := f.settings(cmd, t)
 	if err != nil {
 		return err
 	}

@@ -48,6 +48,12 @@ the first process. This build must have saved it, with run and without --workers
 			if reuse != "" && !isFolder(reuse) {
 				return fmt.Errorf("--reuse %s: there is no such folder; give the --out of an earlier run of several scenarios", reuse)
 			}
+			overrides, err := parseSet(set)
+			if err != nil {
+				return err
+			}
+			settings := scenarios.Settings{Seed: seed, Nodes: nodes, Set: overrides}
+			against.apply(&settings)
 			dir, err := os.MkdirTemp("", "lgos-sim-twice-")
 			if err != nil {
 				return err
@@ -62,6 +68,7 @@ the first process. This build must have saved it, with run and without --workers
 				if err != nil {
 					return err
 				}
+				warnOfSettings(cmd, s, settings)
 				flags := []string{"run", name, "--seed", strconv.FormatUint(seed, 10), "--nodes", strconv.Itoa(nodes), "--device", device}
 				flags = slices.Concat(flags, against.args(), execArgs())
 				for _, kv := range set {

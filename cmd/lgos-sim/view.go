@@ -109,7 +109,7 @@ func (f *replayFlags) viewerOf(cmd *cobra.Command, arg string) (func() (*view.Vi
 	if err != nil {
 		return nil, err
 	}
-	set, err := f.settings(t)
+	set, err := f.settings(cmd, t)
 	if err != nil {
 		return nil, err
 	}

@@ -139,6 +139,11 @@ func curveAxis(curve string) string {
 	return "bytes of padding"
 }
 
+// curveMetrics returns the metrics that the text of a curve shows.
+func curveMetrics() []string {
+	return []string{"delivery p50", "delivery p99", "copies per node and operation", deliveredMetric}
+}
+
 // curveText formats a block for each series, with a line for each point.
 func (t GossipTable) curveText() string {
 	const format = "%20s %17s %17s %17s %15s%s\n"
@@ -147,13 +152,15 @@ func (t GossipTable) curveText() string {
 		fmt.Fprintf(&b, "%s\n", strings.Join(points[0].series(t.Curve), ", "))
 		fmt.Fprintf(&b, format, curveAxis(t.Curve), "delivery p50, s", "delivery p99, s", "copies per node", "delivered, %", "")
 		for _, c := range points {
-			cell := func(name string) string { return c.Figure(name).text(c.Runs) }
+			cells := []any{strconv.FormatFloat(c.position(t.Curve), 'g', 6, 64)}
+			for _, name := range curveMetrics() {
+				cells = append(cells, c.Figure(name).text(c.Runs))
+			}
 			remark := ""
 			if t.Curve == LoadCurve && saturated(points[0], c) {
 				remark = " saturated"
 			}
-			fmt.Fprintf(&b, format, strconv.FormatFloat(c.position(t.Curve), 'g', 6, 64), cell("delivery p50"), cell("delivery p99"),
-				cell("copies per node and operation"), cell(deliveredMetric), remark)
+			fmt.Fprintf(&b, format, append(cells, remark)...)
 		}
 		b.WriteByte('\n')
 	}

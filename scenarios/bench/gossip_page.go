@@ -30,7 +30,7 @@ func (t GossipTable) sheet() sheet.Sheet {
 		settings = append(settings, c.words()[1:])
 	}
 	p.shared = sharedWords(settings)
-	s := sheet.Sheet{Title: "Broadcast strategies", Facts: p.facts()}
+	s := sheet.Sheet{Title: "Broadcast strategies", Facts: p.facts(), Warnings: t.Warnings()}
 	s.Lead = "How operations spread among whole nodes on a simulated network. Times are virtual, so they do not depend on the machine."
 	if t.Curve != "" {
 		s.Sections = p.curveSections()

@@ -142,7 +142,7 @@ func (t GossipTable) shownMetrics() []Estimate {
 // String formats the table in at most 100 columns.
 func (t GossipTable) String() string {
 	if t.Curve != "" && !t.AllMetrics {
-		return t.networks() + t.curveText() + t.notes()
+		return t.networks() + t.curveText() + t.notes() + t.warningsText()
 	}
 	text := t.columns(3, 20)
 	if len(t.Cases)%4 == 0 {
@@ -151,7 +151,7 @@ func (t GossipTable) String() string {
 			text = narrow
 		}
 	}
-	return t.networks() + text + t.notes()
+	return t.networks() + text + t.notes() + t.warningsText()
 }
 
 // notes explains the table.

@@ -43,14 +43,15 @@ func (c *benchComparison) runGate(ctx context.Context) (err error) {
 			most = max(most, len(m.Values))
 		}
 	}
-	c.costs, err = c.gate.Run(c.Benchmark, c.series.Len(), most, func(n int) (_, _ []results.Measure, _ error) {
+	sample := func(n int) (_, _ []results.Measure, _ error) {
 		err := c.series.Extend(ctx, n)
 		before, after := c.sides()
 		if c.gatesTimes() {
 			return append(c.series.Times(0), before.Costs...), append(c.series.Times(1), after.Costs...), err
 		}
 		return before.Costs, after.Costs, err
-	})
+	}
+	c.costs, err = c.gate.Run(c.Benchmark, c.series.Len(), most, sample, c.series.Label)
 	return err
 }
 
@@ -95,7 +96,7 @@ func (c benchComparison) print(p *printer, load float64) {
 		how += " each, interleaved"
 	}
 	p.row(fmt.Sprintf("%-7s ", c.Benchmark), fmt.Sprintf("%s, against %s: %s, load %.1f", c.After, c.Before, how, load))
-	differs := slices.ContainsFunc(c.costs.Rows, func(r gate.Row) bool { return r.Ratio != 1 || r.Before != r.After })
+	differs := slices.ContainsFunc(c.costs.Rows, func(r gate.Row) bool { return r.Ratio != 1 || r.Before != r.After || r.SumRatio != 1 })
 	showsGate := len(c.costs.Rows) > 0 && (differs || c.gate.Limit != nil)
 	if rest := slices.DeleteFunc(slices.Clone(c.Changes), c.isInGate); showsGate && len(rest) > 0 {
 		c.Changes = rest
@@ -140,8 +141,8 @@ func (c *benchComparison) verdict(limit string) error {
 		if c.baseline != nil {
 			advice = "save the baseline with more --rounds, or compare with a revision"
 		}
-		return exit{exitNotGreen, fmt.Sprintf("undecided after %s: the estimate exceeds %s, but the interval does not, for %s; %s",
-			plural(c.costs.Samples, "round"), limit, c.costs.Names(gate.Undecided), advice)}
+		return exit{exitNotGreen, fmt.Sprintf("undecided at a limit of %s, after %s: %s; %s",
+			limit, plural(c.costs.Samples, "round"), c.gate.Doubts(c.costs), advice)}
 	case len(lost) > 0:
 		return exit{exitNotGreen, fmt.Sprintf("undecided: only %s has a value of %s", c.Before, strings.Join(lost, ", "))}
 	case len(c.costs.Rows) == 0:

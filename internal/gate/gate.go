@@ -3,8 +3,9 @@
 //
 // A cost at one seed is exact, but any change to a node's random choices gives another sample of it. So the builds are
 // measured in pairs, each at a seed of its own, and the ratio of a cost is estimated with Wilcoxon's signed-rank test.
-// A cost passes if that estimate is within the limit, and fails if its whole interval is beyond it. In between, the gate
-// takes more samples, and at last leaves the cost undecided.
+// A cost fails if its whole interval is beyond the limit. That estimate ignores up to 29 % of the samples, however bad they are,
+// so a cost passes only if the ratio of its sums is within the limit too. In between, the gate takes more samples, and at last
+// leaves the cost undecided.
 package gate
 
 import (
@@ -52,9 +53,9 @@ func (g Gate) comparison(looks int) results.Comparison {
 	return results.Comparison{Paired: true, Confidence: 1 - (1-Confidence)/float64(max(g.Tables, 1)*looks)}
 }
 
-// Run takes the first samples, and doubles them up to twice while the table is undecided or has no interval, but not
-// beyond most. If the sampler fails, Run returns its error with the table so far.
-func (g Gate) Run(name string, first, most int, sample Sampler) (Table, error) {
+// Run takes the first samples, and doubles them up to twice while they do not suffice, but not beyond most. label names
+// pair i, as in "seed 7". If the sampler fails, Run returns its error with the table so far.
+func (g Gate) Run(name string, first, most int, sample Sampler, label func(i int) string) (Table, error) {
 	t := Table{Name: name}
 	sizes := []int{min(first, most)}
 	for g.Limit != nil && len(sizes) < maxLooks && slices.Max(sizes) < most {
@@ -66,66 +67,84 @@ func (g Gate) Run(name string, first, most int, sample Sampler) (Table, error) {
 			return t, err
 		}
 		t.Samples = n
-		t.Rows = g.evaluate(g.comparison(len(sizes)), before, after)
-		tooFew := len(t.Rows) > 0 && !t.HasInterval()
-		if t.Outcome() != results.Unknown && !tooFew {
+		t.Rows = g.evaluate(g.comparison(len(sizes)), before, after, label)
+		if !g.needsMore(t) {
 			break
 		}
 	}
 	return t, nil
 }
 
+// needsMore reports whether further samples may change a table's outcome.
+func (g Gate) needsMore(t Table) bool {
+	switch {
+	case len(t.Rows) == 0:
+		return false
+	case !t.HasInterval():
+		return true
+	case t.Outcome() == results.Fail:
+		return false
+	}
+	return slices.ContainsFunc(t.Rows, func(r Row) bool { return g.exceeds(r, r.Ratio) || g.exceeds(r, r.SumRatio) })
+}
+
+// exceeds reports whether a ratio of a row's cost is beyond the limit.
+func (g Gate) exceeds(r Row, ratio float64) bool {
+	return g.Limit != nil && r.worsening(ratio)-1 > *g.Limit
+}
+
 // evaluate returns a row for each cost that both builds have in some pair.
-func (g Gate) evaluate(c results.Comparison, before, after []results.Measure) (rows []Row) {
+func (g Gate) evaluate(c results.Comparison, before, after []results.Measure, label func(int) string) (rows []Row) {
 	var was, is []results.Measure
+	var extremes []Extremes
 	for _, a := range after {
 		i := slices.IndexFunc(before, func(b results.Measure) bool { return b.Name == a.Name })
 		if i < 0 {
 			continue
 		}
-		b, a := completePairs(before[i], a)
-		if len(a.Values) > 0 {
+		b, a, pairs := completePairs(before[i], a)
+		if len(pairs) > 0 {
 			was = append(was, b)
 			is = append(is, a)
+			extremes = append(extremes, extremesOf(b, a, func(k int) string { return label(pairs[k]) }))
 		}
 	}
 	if c.Compare(was, is) != nil { // no row in common
 		return nil
 	}
-	for _, change := range c.Changes {
-		rows = append(rows, Row{change, g.verdict(change)})
+	for i, change := range c.Changes {
+		row := Row{Change: change, Extremes: extremes[i]}
+		row.Verdict = g.verdict(row)
+		rows = append(rows, row)
 	}
 	return rows
 }
 
-// completePairs returns two measures for the rank test, with the pairs that lack no value.
-func completePairs(before, after results.Measure) (was, is results.Measure) {
+// completePairs returns two measures for the rank test, with the pairs that lack no value, and the indices of those pairs.
+func completePairs(before, after results.Measure) (was, is results.Measure, pairs []int) {
 	was = results.Measure{Name: after.Name, Unit: after.Unit, Better: after.Better, Kind: results.Timed}
 	is = was
 	for i := range min(len(before.Values), len(after.Values)) {
 		if before.Values[i] > Missing && after.Values[i] > Missing {
 			was.Values = append(was.Values, before.Values[i])
 			is.Values = append(is.Values, after.Values[i])
+			pairs = append(pairs, i)
 		}
 	}
-	return was, is
+	return was, is, pairs
 }
 
-func (g Gate) verdict(c results.Change) Verdict {
-	estimate := c.Ratio
-	if c.Better == "higher" {
-		estimate = 1 / c.Ratio
-	}
+func (g Gate) verdict(r Row) Verdict {
 	switch {
-	case g.Limit != nil && c.Worse > *g.Limit:
+	case g.Limit != nil && r.Worse > *g.Limit:
 		return Fail
-	case g.Limit != nil && estimate-1 > *g.Limit:
+	case g.exceeds(r, r.Ratio), g.exceeds(r, r.SumRatio) && r.isOneSided():
 		return Undecided
-	case c.What == results.Slower:
+	case r.What == results.Slower:
 		return Worse
-	case c.What == results.Faster:
+	case r.What == results.Faster:
 		return Better
-	case c.What == results.TooFew:
+	case r.What == results.TooFew:
 		return TooFew
 	}
 	return NoDifference

@@ -16,7 +16,7 @@ type Verdict string
 // The verdicts. All but the first two pass.
 const (
 	Fail         Verdict = "fail"      // the whole interval is beyond the limit
-	Undecided    Verdict = "undecided" // only the estimate is
+	Undecided    Verdict = "undecided" // only the estimate is, or the ratio of the sums
 	Worse        Verdict = "worse"     // with confidence, but within the limit
 	Better       Verdict = "better"
 	TooFew       Verdict = "too few samples" // for an interval
@@ -26,7 +26,38 @@ const (
 // Row compares one cost.
 type Row struct {
 	results.Change
+	Extremes
 	Verdict Verdict
+}
+
+// worsening returns by what factor a ratio of the row's cost is worse.
+func (r Row) worsening(ratio float64) float64 {
+	if r.Better == "higher" {
+		return 1 / ratio
+	}
+	return ratio
+}
+
+// WorstRatio formats the ratio of the worst sample, if one got worse.
+func (r Row) WorstRatio() string {
+	if r.Worst.Label == "" {
+		return ""
+	}
+	return ratioText(r.Worst.Ratio())
+}
+
+// notableFactor is how much worse a sample of a cost that passes must be to be named.
+const notableFactor = 2
+
+// Detail names the worst sample of a row that does not pass, or in which that sample stands out. Otherwise it returns "".
+func (r Row) Detail() string {
+	w := r.Worst
+	passes := r.Verdict != Fail && r.Verdict != Undecided
+	if w.Label == "" || passes && r.worsening(w.Ratio()) < notableFactor {
+		return ""
+	}
+	return fmt.Sprintf("worst at %s: %s became %s; ratio of the sums %s",
+		w.Label, results.Amount(w.Before, r.Unit), results.Amount(w.After, r.Unit), ratioText(r.SumRatio))
 }
 
 // Table compares the costs of one scenario or benchmark.
@@ -66,6 +97,30 @@ func (t Table) Names(v Verdict) string {
 	return strings.Join(names, ", ")
 }
 
+// Doubts says why a table's undecided rows do not pass, and names the worst sample among them.
+func (g Gate) Doubts(t Table) string {
+	var byEstimate, bySum Table
+	var worst Row
+	for i, r := range t.With(Undecided) {
+		if g.exceeds(r, r.Ratio) {
+			byEstimate.Rows = append(byEstimate.Rows, r)
+		} else {
+			bySum.Rows = append(bySum.Rows, r)
+		}
+		if i == 0 || r.worsening(r.Worst.Ratio()) > worst.worsening(worst.Worst.Ratio()) {
+			worst = r
+		}
+	}
+	var doubts []string
+	if len(byEstimate.Rows) > 0 {
+		doubts = append(doubts, "the estimate exceeds the limit, but the interval does not, for "+byEstimate.Names(Undecided))
+	}
+	if len(bySum.Rows) > 0 {
+		doubts = append(doubts, "a minority is so much worse that the sum exceeds the limit, for "+bySum.Names(Undecided))
+	}
+	return fmt.Sprintf("%s (%s is %s)", strings.Join(doubts, "; "), worst.Name, worst.Detail())
+}
+
 // Interval formats the confidence interval of the ratio, if there is one.
 func (r Row) Interval() string {
 	if r.What == results.TooFew {
@@ -81,16 +136,16 @@ func ratioText(ratio float64) string {
 	return fmt.Sprintf("%.2f", ratio)
 }
 
-// Line formats a row. The layout has six strings: name, before, after, ratio, interval and verdict.
+// Line formats a row. The layout has seven strings: name, before, after, ratio, interval, the worst ratio and verdict.
 func (r Row) Line(layout string) string {
 	before, after := results.Amount(r.Before, r.Unit), results.Amount(r.After, r.Unit)
-	text := fmt.Sprintf(layout, r.Name, before, after, ratioText(r.Ratio), r.Interval(), r.Verdict)
+	text := fmt.Sprintf(layout, r.Name, before, after, ratioText(r.Ratio), r.Interval(), r.WorstRatio(), r.Verdict)
 	return strings.TrimRight(text, " ") + "\n"
 }
 
 // String formats the table for a terminal. What a row's name has before its last slash becomes a heading.
 func (t Table) String() string {
-	const headingWidth = 30
+	const headingWidth = 28
 	var b strings.Builder
 	previous := ""
 	for i, r := range t.Rows {
@@ -103,9 +158,12 @@ func (t Table) String() string {
 				b.WriteString(results.Row("        ", heading))
 				heading = ""
 			}
-			fmt.Fprintf(&b, "        %-*s %9s %9s %6s %12s\n", headingWidth, heading, "before", "after", "ratio", "interval")
+			fmt.Fprintf(&b, "        %-*s %9s %9s %6s %12s %6s\n", headingWidth, heading, "before", "after", "ratio", "interval", "worst")
 		}
-		b.WriteString(r.Line("          %-28s %9s %9s %6s %12s  %s"))
+		b.WriteString(r.Line("          %-26s %9s %9s %6s %12s %6s  %s"))
+		if detail := r.Detail(); detail != "" {
+			b.WriteString(results.Row("            ", detail))
+		}
 	}
 	return b.String()
 }

@@ -26,6 +26,7 @@ type CostTable struct {
 // CostRow compares one metric. Its texts are those that the terminal shows.
 type CostRow struct {
 	Metric, Before, After, Ratio, Interval string
+	Worst, Detail                          string // the worst seed's ratio, and a remark on that seed; either may be empty
 	Verdict                                gate.Verdict
 
 	// Ratios for the plot. Each is 0 if there is none.
@@ -39,6 +40,7 @@ func (c *Costs) AddTable(g gate.Gate, t gate.Table) {
 		column := func(n int) string { return strings.TrimSpace(r.Line(fmt.Sprintf("%%[%d]s", n))) }
 		row := CostRow{
 			Metric: r.Name, Before: column(2), After: column(3), Ratio: column(4), Interval: r.Interval(), Verdict: r.Verdict,
+			Worst: r.WorstRatio(), Detail: r.Detail(),
 			Estimate: zeroIfNaN(r.Ratio), Low: zeroIfNaN(r.Low), High: zeroIfNaN(r.High),
 		}
 		switch {

@@ -139,7 +139,7 @@ func TestCostsAreShownAndPlotted(t *testing.T) {
 	p := &Page{Costs: costs()}
 	file := written(t, p)
 	pagetest.WantTexts(t, file, ".summary", "1 performance regression.")
-	pagetest.WantTexts(t, file, ".costs tr", "Metric Before After Ratio Interval 1/4 1 4 Verdict",
+	pagetest.WantTexts(t, file, ".costs tr", "Metric Before After Ratio Interval Worst 1/4 1 4 Verdict",
 		"delay 100 ms 283 ms 2.83 2.00..4.00 fail", "finished 100 ms 100 ms 1.00 0.50..1.00", "few 100 ms 100 ms 1.00 too few samples")
 	// The axis has 1/4 at 20, 1 at 130 and 4 at 240, so a doubling is 55 wide.
 	var marks []string

@@ -30,6 +30,7 @@ func (c Comparison) String() string { return c.Text }
 type comparedRow struct {
 	results.Change
 	verdict        string
+	detail         string // on its worst round; may be empty
 	limit          *float64
 	earlier, later sheet.Estimate
 }
@@ -46,11 +47,13 @@ func styleNames() []string { return []string{"no difference seen", "worse", "bet
 
 func (r comparedRow) style() int {
 	switch {
+	case r.verdict == string(gate.Undecided):
+		return undecided
 	case r.What == results.Slower || r.What == results.Larger:
 		return worse
 	case r.What == results.Faster || r.What == results.Smaller:
 		return better
-	case r.What == results.TooFew || r.verdict == string(gate.Undecided):
+	case r.What == results.TooFew:
 		return undecided
 	}
 	return noDifference
@@ -90,7 +93,7 @@ func (c Comparison) sheet() sheet.Sheet {
 		section.Title = strings.ReplaceAll(group(rows[0]), "/", ", ")
 		if i == 0 {
 			section.Note = "A build's mark is the median of its rounds, and its bar the 95 % confidence interval of that median, or the range of fewer " +
-				"than 6 rounds. The ratio compares the rounds with a rank test, and its intervals hold for all rows together, so it alone decides."
+				"than 6 rounds. The ratio compares the rounds with a rank test, and its intervals hold for all rows together, so it decides, together with the ratio of the sums."
 		}
 		s.Sections = append(s.Sections, section)
 	}
@@ -116,7 +119,7 @@ func (c Comparison) describeRounds() string {
 // rows returns the gate's rows, and then the times and memory that it does not have.
 func (c Comparison) rows() (rows []comparedRow) {
 	for _, r := range c.Costs.Rows {
-		rows = append(rows, comparedRow{Change: r.Change, verdict: string(r.Verdict), limit: c.Limit})
+		rows = append(rows, comparedRow{Change: r.Change, verdict: string(r.Verdict), detail: r.Detail(), limit: c.Limit})
 	}
 	for _, change := range c.Changes {
 		if change.Kind.Exact() || slices.ContainsFunc(rows, func(r comparedRow) bool { return r.Name == change.Name }) {
@@ -186,6 +189,7 @@ func (c Comparison) section(rows []comparedRow, nameOf func(comparedRow) string)
 	}
 	builds := sheet.Rows{X: sheet.Axis{Label: "relative to the earlier build's median", Unit: "share", Centre: 1}, Styles: []string{c.Before, c.After}}
 	ratios := sheet.Rows{X: sheet.Axis{Label: "later build divided by earlier", Centre: 1}, Styles: styleNames(), RuleName: "limit"}
+	var details []string
 	for i, r := range rows {
 		name := strings.Join(without(names[i], shared), ", ")
 		builds.Rows = append(builds.Rows, sheet.Row{
@@ -193,6 +197,9 @@ func (c Comparison) section(rows []comparedRow, nameOf func(comparedRow) string)
 			Marks: []sheet.Mark{{Estimate: divide(r.earlier, r.Before), Style: 0}, {Estimate: divide(r.later, r.Before), Style: 1}},
 		})
 		ratios.Rows = append(ratios.Rows, r.ratioRow(name))
+		if r.detail != "" {
+			details = append(details, capitalize(name)+" is "+r.detail+".")
+		}
 		if isFar := r.Ratio > 5 || r.Ratio < 0.2; isFar {
 			builds.X.Log, ratios.X.Log = true, true
 		}
@@ -201,7 +208,7 @@ func (c Comparison) section(rows []comparedRow, nameOf func(comparedRow) string)
 	if len(shared) > 0 {
 		caption = "All rows: " + strings.Join(shared, ", ") + "."
 	}
-	return sheet.Section{Figures: []sheet.Figure{{Title: "Both builds", Caption: caption, Chart: builds}, {Title: "Ratio", Chart: ratios}}}
+	return sheet.Section{Figures: []sheet.Figure{{Title: "Both builds", Caption: caption, Chart: builds}, {Title: "Ratio", Caption: strings.Join(details, " "), Chart: ratios}}}
 }
 
 func (r comparedRow) ratioRow(name string) sheet.Row {

@@ -237,7 +237,7 @@ func slowerBuild(t *testing.T) Comparison {
 	c := Comparison{Earlier: side(10, 1), Later: side(15, 2), Limit: new(0.1), Series: &Series{builds: []buildRounds{{first: twoSizes()}}, done: 10}}
 	c.Comparison = results.Comparison{Benchmark: "gpu", Before: "v0.5", After: "this build", Paired: true, Confidence: gate.Confidence}
 	var err error
-	c.Costs, err = gate.Gate{Limit: c.Limit}.Run("gpu", 10, 10, func(int) (_, _ []results.Measure, _ error) { return c.Earlier.Costs, c.Later.Costs, nil })
+	c.Costs, err = gate.Gate{Limit: c.Limit}.Run("gpu", 10, 10, func(int) (_, _ []results.Measure, _ error) { return c.Earlier.Costs, c.Later.Costs, nil }, c.Series.Label)
 	if err = cmp.Or(err, c.Compare(c.Earlier.Rows, c.Later.Rows)); err != nil {
 		t.Fatal(err)
 	}
@@ -247,7 +247,8 @@ func slowerBuild(t *testing.T) Comparison {
 func TestComparisonPage(t *testing.T) {
 	c := slowerBuild(t)
 	p := pageOf(t, c)
-	p.says("against v0.5", "Acme <9>", "worse: 1; beyond the limit of 10 %: 1", "14.5 s → 24 s", "10 of each build, interleaved")
+	p.says("against v0.5", "Acme <9>", "worse: 1; beyond the limit of 10 %: 1", "14.5 s → 24 s", "10 of each build, interleaved",
+		"worst at round 10: 19 s became 33 s")
 	builds, ratios, delay := p.chart("Both builds"), p.chart("Ratio"), c.Costs.Rows[0]
 	builds.hasEstimate(0, 1.18, 1, 11/14.5, 18/14.5) // of 10 values, the 2nd and the 9th
 	builds.hasEstimate(1, 0.82, 24/14.5, 17/14.5, 31/14.5)

@@ -33,6 +33,21 @@ type buildRounds struct {
 // Len returns the number of rounds so far.
 func (s *Series) Len() int { return s.done }
 
+// Label names a round, counted from 0, by its seeds if it has its own.
+func (s *Series) Label(round int) string {
+	first := s.seedOf(round)
+	switch s.Stride {
+	case 0:
+		return fmt.Sprint("round ", round+1)
+	case 1:
+		return fmt.Sprint("seed ", first)
+	}
+	return fmt.Sprintf("seeds %d to %d", first, first+s.Stride-1)
+}
+
+// seedOf returns the first seed of a round.
+func (s *Series) seedOf(round int) uint64 { return s.Seed + uint64(round)*s.Stride }
+
 // Extend adds rounds until there are n. Two builds alternate as A B B A A B B A …, so that drift affects both equally and
 // each goes first equally often.
 func (s *Series) Extend(ctx context.Context, n int) error {
@@ -76,7 +91,7 @@ func (s *Series) measure(ctx context.Context, build int, file string) error {
 	args := slices.Concat(s.Args, transportFlags(other, s.Args))
 	newSeed := s.Stride > 0 && s.done > 0
 	if newSeed {
-		args = append(args, fmt.Sprint("--seed=", s.Seed+uint64(s.done)*s.Stride))
+		args = append(args, fmt.Sprint("--seed=", s.seedOf(s.done)))
 	}
 	text, err := runBenchmark(ctx, s.Binaries[build], s.Benchmark, args, file)
 	if err != nil {

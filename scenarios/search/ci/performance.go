@@ -169,6 +169,7 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, from, to int) ([
 	r.parallel(len(pairs), func(i int) {
 		set := set
 		set.Seed = r.seedOf(fmt.Sprintf("ci/performance/%s/%d", b.Scenario.Name, from+i))
+		pairs[i].seed = set.Seed
 		var err error
 		pairs[i].before, err = r.runEarlier(running, file, set, filepath.Join(dir, fmt.Sprint(i)))
 		if err == nil {

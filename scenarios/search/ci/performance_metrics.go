@@ -18,7 +18,10 @@ const (
 )
 
 // pair holds the runs of both builds at one seed.
-type pair struct{ before, after *results.Record }
+type pair struct {
+	seed          uint64
+	before, after *results.Record
+}
 
 // comparedDelays names the measures of delay. Builds are matched by name, so one whose meaning changes needs a new name.
 func comparedDelays() []string {
@@ -39,7 +42,7 @@ func (p *performance) add(b benchmark, measure func(from, to int) ([]pair, error
 	var missing error
 	// One seed above the least makes a slowdown significant even if a seed misses it narrowly.
 	seeds := max(performanceSeeds, p.gate.LeastSamples(len(b.metrics)+len(comparedDelays()))+1)
-	table, err := p.gate.Run(b.Arg, seeds, results.MaxRounds, func(n int) (before, after []results.Measure, err error) {
+	sample := func(n int) (before, after []results.Measure, err error) {
 		more, err := measure(len(pairs), n)
 		if err != nil {
 			return nil, nil, err
@@ -50,7 +53,8 @@ func (p *performance) add(b benchmark, measure func(from, to int) ([]pair, error
 		}
 		before, after, missing = p.costs(b, pairs)
 		return before, after, nil
-	})
+	}
+	table, err := p.gate.Run(b.Arg, seeds, results.MaxRounds, sample, func(i int) string { return fmt.Sprint("seed ", pairs[i].seed) })
 	if len(table.Rows) > 0 {
 		p.tables = append(p.tables, table)
 	}
@@ -65,7 +69,7 @@ func (p *performance) costs(b benchmark, pairs []pair) (before, after []results.
 		case !s.inBefore && !s.inAfter: // the scenario has no such work
 		case !s.inBefore:
 			p.skip(name, "the earlier build does not measure it")
-		case len(s.after.Values) == 0:
+		case !s.inBoth:
 			missing = fmt.Errorf("only the earlier build has a value of %s", name)
 		case name == bytesSent && slices.ContainsFunc(pairs, pair.lengthsDiffer):
 			p.skip(name+" in "+b.Arg, "the builds run for different times; give the scenario a longer tail")
@@ -86,10 +90,11 @@ func (p *performance) costs(b benchmark, pairs []pair) (before, after []results.
 	return before, after, missing
 }
 
-// samples holds one metric at the seeds at which both builds have it.
+// samples holds one metric at each seed. It is gate.Missing unless both builds have it.
 type samples struct {
 	before, after     results.Measure
 	inBefore, inAfter bool // the build has it at any seed
+	inBoth            bool // both have it at some seed
 }
 
 func collect(pairs []pair, name string, read func(*results.Record, string) (results.Metric, bool)) (s samples) {
@@ -102,10 +107,14 @@ func collect(pairs []pair, name string, read func(*results.Record, string) (resu
 		is, inAfter := read(p.after, name)
 		s.inBefore = s.inBefore || inBefore
 		s.inAfter = s.inAfter || inAfter
-		if inBefore && inAfter {
-			extend(&s.before, was)
-			extend(&s.after, is)
+		if !inBefore || !inAfter {
+			s.before.Values = append(s.before.Values, gate.Missing)
+			s.after.Values = append(s.after.Values, gate.Missing)
+			continue
 		}
+		s.inBoth = true
+		extend(&s.before, was)
+		extend(&s.after, is)
 	}
 	return s
 }

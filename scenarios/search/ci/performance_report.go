@@ -31,12 +31,12 @@ func (p *performance) whyUndecided() string {
 	var open []string
 	for _, t := range p.tables {
 		if t.Outcome() == results.Unknown {
-			open = append(open, fmt.Sprintf("%s in %s, after %d seeds", t.Names(gate.Undecided), t.Name, t.Samples))
+			open = append(open, fmt.Sprintf("in %s, after %d seeds: %s", t.Name, t.Samples, p.gate.Doubts(t)))
 		}
 	}
 	switch {
 	case len(open) > 0:
-		return "the estimate exceeds the limit, but the interval does not, for " + strings.Join(open, "; ")
+		return "it is undecided " + strings.Join(open, "; and ")
 	case !slices.ContainsFunc(p.tables, gate.Table.HasInterval):
 		return "nothing could be compared"
 	}
@@ -47,8 +47,8 @@ func (p *performance) whyUndecided() string {
 func (p *performance) regressions() (list []Annotation) {
 	for _, t := range p.tables {
 		for _, row := range t.With(gate.Fail) {
-			text := fmt.Sprintf("it is %s, and was %s in %s (ratio %s)",
-				results.Amount(row.After, row.Unit), results.Amount(row.Before, row.Unit), p.with, row.Interval())
+			text := fmt.Sprintf("it is %s, and was %s in %s (ratio %s); %s",
+				results.Amount(row.After, row.Unit), results.Amount(row.Before, row.Unit), p.with, row.Interval(), row.Detail())
 			list = append(list, Annotation{Level: "error", Title: row.Name + " is worse in " + t.Name, Text: text})
 		}
 	}
@@ -90,11 +90,18 @@ func (p *performance) markdown(b *strings.Builder) {
 	}
 	fmt.Fprintf(b, "\n## Performance\n\n%s.\n", cell(p.summary()))
 	if len(p.tables) > 0 {
-		b.WriteString("\n| scenario | metric | before | after | ratio | interval | verdict |\n|---|---|--:|--:|--:|--:|---|\n")
+		b.WriteString("\n| scenario | metric | before | after | ratio | interval | worst | verdict |\n|---|---|--:|--:|--:|--:|--:|---|\n")
 	}
 	for _, t := range p.tables {
 		for _, row := range t.Rows {
-			b.WriteString("| " + cell(t.Name) + row.Line(" | %s | %s | %s | %s | %s | %s |"))
+			b.WriteString("| " + cell(t.Name) + row.Line(" | %s | %s | %s | %s | %s | %s | %s |"))
+		}
+	}
+	for _, t := range p.tables {
+		for _, row := range t.Rows {
+			if detail := row.Detail(); detail != "" {
+				fmt.Fprintf(b, "\nIn %s, %s is %s.\n", cell(t.Name), row.Name, detail)
+			}
 		}
 	}
 	for _, text := range p.skipped {

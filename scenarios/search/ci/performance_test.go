@@ -30,7 +30,7 @@ func pairsWith(edit func(seed int, p pair)) func(from, to int) ([]pair, error) {
 	}
 	return func(from, to int) (pairs []pair, _ error) {
 		for seed := from; seed < to; seed++ {
-			p := pair{record(seed), record(seed)}
+			p := pair{uint64(100 + seed), record(seed), record(seed)}
 			edit(seed, p)
 			pairs = append(pairs, p)
 		}
@@ -47,15 +47,27 @@ func TestPerformanceVerdicts(t *testing.T) {
 		fails, says string
 		undecided   bool
 	}{
-		"beyond the limit":   {edit: delayed(1.3), fails: "time to settle p50", says: "1.30..1.30 fail"},
-		"within the limit":   {edit: delayed(1.2), says: "1.20..1.20 worse"},
+		"beyond the limit":   {edit: delayed(1.3), fails: "time to settle p50", says: "1.30..1.30 1.30 fail"},
+		"within the limit":   {edit: delayed(1.2), says: "1.20..1.20 1.20 worse"},
 		"faster":             {edit: delayed(0.5), says: "better"},
-		"without confidence": {edit: delayed(0.8, 1.5, 2), undecided: true, says: "time to settle p50 in s, after 52 seeds"},
-		"at two of three":    {edit: delayed(4, 4, 1), fails: "time to settle p50", says: "(26 seeds"},
-		"a longer tail":      {edit: func(_ int, p pair) { p.after.Verdicts[0].Metrics[1].Value *= 2 }, fails: "time to settle p99"},
-		"more traffic":       {edit: func(_ int, p pair) { p.after.Traffic[1].Bytes *= 2 }, fails: bytesSent},
-		"stored from zero":   {edit: func(_ int, p pair) { p.before.Metrics[0].Value = 0 }, fails: bytesStored},
-		"dropped work":       {edit: func(_ int, p pair) { p.after.Delays[0].Finished = 5 }, fails: "time to settle, finished"},
+		"without confidence": {edit: delayed(0.8, 1.5, 2), undecided: true, says: "in s, after 52 seeds: the estimate exceeds the limit, but the interval does not, for time to settle p50"},
+		"far worse at a few": {edit: delayed(1, 1, 1, 1, 1, 1, 1, 100), undecided: true, says: "a minority is so much worse"},
+		"after a seed without the metric": {
+			edit: func(seed int, p pair) {
+				switch seed {
+				case 0:
+					p.before.Verdicts = nil
+				case 2:
+					delayed(3)(seed, p)
+				}
+			},
+			says: "worst at seed 102: 3 s became 9 s",
+		},
+		"at two of three":  {edit: delayed(4, 4, 1), fails: "time to settle p50", says: "(26 seeds"},
+		"a longer tail":    {edit: func(_ int, p pair) { p.after.Verdicts[0].Metrics[1].Value *= 2 }, fails: "time to settle p99"},
+		"more traffic":     {edit: func(_ int, p pair) { p.after.Traffic[1].Bytes *= 2 }, fails: bytesSent},
+		"stored from zero": {edit: func(_ int, p pair) { p.before.Metrics[0].Value = 0 }, fails: bytesStored},
+		"dropped work":     {edit: func(_ int, p pair) { p.after.Delays[0].Finished = 5 }, fails: "time to settle, finished"},
 		"records of v0.4": {
 			edit: func(_ int, p pair) { p.before.Metrics, p.before.Delays = nil, nil },
 			says: "bytes stored: the earlier build does not measure it",
@@ -98,11 +110,23 @@ func TestPerformanceVerdicts(t *testing.T) {
 			if !strings.Contains(strings.Join(strings.Fields(r.Text()), " "), c.says) {
 				t.Errorf("it does not say %q:\n%s", c.says, r.Text())
 			}
-			var rows []string
+			var rows, details []string
 			for _, row := range r.performance.tables[0].Rows {
-				rows = append(rows, strings.Join(strings.Fields(row.Line("%s %s %s %s %s %s")), " "))
+				rows = append(rows, strings.Join(strings.Fields(row.Line("%s %s %s %s %s %s %s")), " "))
+				if row.Detail() != "" {
+					details = append(details, row.Name+" is "+row.Detail()+".")
+				}
 			}
-			pagetest.WantTexts(t, pageOf(t, r), ".costs tbody tr", rows...)
+			page := pageOf(t, r)
+			pagetest.WantTexts(t, page, ".costs tbody tr", rows...)
+			pagetest.WantTexts(t, page, ".worst", details...)
+			var summary strings.Builder
+			r.performance.markdown(&summary)
+			for _, detail := range details {
+				if !strings.Contains(summary.String(), detail) {
+					t.Errorf("the summary lacks %q:\n%s", detail, &summary)
+				}
+			}
 			r = compare(nil)
 			if r.Outcome() != results.Pass {
 				t.Errorf("without a limit:\n%s", r.Text())

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -208,14 +209,14 @@ func NewPlan(s Scenario, set Settings) (*PlanFile, error) {
 }
 
 // Settled returns the plan with the earliest end at which the checkers can give a verdict. That depends on the start of
-// the quiescent period, the hosts and the network.
+// the quiescent period, the hosts and the network. A period of an assertion that the plan covers stays covered.
 func (p *PlanFile) Settled() (sim.Plan, error) {
 	b, err := prepare(p.Scenario, p.Settings, &p.Plan, nil)
 	if err != nil {
 		return p.Plan, err
 	}
 	plan := p.Plan
-	plan.End = plan.Calm + b.quiescence(&plan)
+	plan.End = max(plan.Calm+b.quiescence(&plan), min(plan.End, script.NeededEnd(p.Scenario.Assert)))
 	plan.Samples = slices.DeleteFunc(slices.Clone(plan.Samples), func(at time.Duration) bool { return at > plan.End })
 	return plan, nil
 }

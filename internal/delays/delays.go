@@ -125,11 +125,16 @@ func (m Measure) Late() (n int) {
 // Percentile returns the nearest-rank percentile, with late work ranked last. It reports false if the rank is not that of
 // finished work. p is exact to six decimals.
 func (m Measure) Percentile(p float64) (time.Duration, bool) {
-	const scale = 1e6
-	const whole = 100 * scale
-	rank := max(1, int((int64(m.Finished+m.Late())*int64(math.Round(p*scale))+whole-1)/whole))
+	rank := nearestRank(p, m.Finished+m.Late())
 	if rank > m.Finished {
 		return 0, false
 	}
 	return m.Ranked(rank), true
+}
+
+// nearestRank returns the rank of a percentile among n values, from 1.
+func nearestRank(p float64, n int) int {
+	const scale = 1e6
+	const whole = 100 * scale
+	return max(1, int((int64(n)*int64(math.Round(p*scale))+whole-1)/whole))
 }

@@ -201,6 +201,10 @@ func (w *storyWriter) text(d draft) ([]byte, error) {
 		}
 		s.Faults = append(s.Faults, f)
 	}
+	const leastQuiescence = 20 * time.Second // every run has this tail
+	if tail := script.TailUntil(script.NeededEnd(s.Assert), s.Duration); tail > leastQuiescence {
+		s.Tail = max(s.Tail, tail)
+	}
 	s.Steps = script.WithReadableNames(s.Steps, spec.GroupNames(&s))
 	return storyText(s, d.marked)
 }

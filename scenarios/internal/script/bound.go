@@ -18,78 +18,152 @@ import (
 type measured struct {
 	metrics  []results.Metric
 	measures []delays.Measure
-	end      time.Duration
+	delays.Ending
 }
 
 // metricValue is the value of an assertion's metric, as one comparison reads it.
 type metricValue struct {
 	results.Metric                 // infinite for a percentile whose rank is that of unfinished work
 	work           *delays.Measure // for an upper bound on a percentile: the work that it covers, with the misses that exceed it
+
+	least, most float64 // the range of the value that a long enough run would measure
+	unmeasured  string  // what the run has not measured, and what to change; empty if it has measured all
+	provisional bool    // a Value that violates the bound is no failure, unless the whole range does
+	unbounded   bool    // work that has not begun may take it out of the range
+}
+
+func exactly(m results.Metric) metricValue {
+	return metricValue{Metric: m, least: m.Value, most: m.Value}
+}
+
+// holds reports whether a comparison holds for every value in the range.
+func (v metricValue) holds(c comparison, want float64) bool {
+	return !v.unbounded && c.holdsFor(v.least, want) && c.holdsFor(v.most, want)
+}
+
+// violates reports whether the run has shown that a comparison does not hold.
+func (v metricValue) violates(c comparison, want float64) bool {
+	if v.provisional {
+		return !v.mayHold(c, want)
+	}
+	return !c.holdsFor(v.Value, want)
+}
+
+// mayHold reports whether a comparison holds for some value in the range.
+func (v metricValue) mayHold(c comparison, want float64) bool {
+	nearest := max(v.least, min(want, v.most))
+	return c.holdsFor(v.least, want) || c.holdsFor(v.most, want) || c.holdsFor(nearest, want)
 }
 
 // decideMetric checks an assertion about a metric.
 func (a *assertion) decideMetric(run *measured) {
 	a.decided = true
 	var unreadable error
+	var unmeasured string
 	for _, c := range comparisonsOf(&a.Assertion) {
 		t, _ := parseThreshold(c.want)
 		got, err := a.readMetric(run, c, t)
 		want, wrongUnit := t.in(got.Unit)
-		if err = cmp.Or(err, wrongUnit); err != nil {
+		err = cmp.Or(err, wrongUnit)
+		switch {
+		case err != nil:
 			unreadable = err
-			continue
-		}
-		if !c.holdsFor(got.Value, want) {
+		case got.violates(c, want):
 			a.property.Checked, a.property.Violated = 1, 1
-			a.violation = a.metricViolation(c, got, want, run.end)
+			a.violation = a.metricViolation(c, got, want, run.End)
 			a.value = got.Metric
 			return
-		}
-		if got.work != nil || a.value == (results.Metric{}) {
+		case !got.holds(c, want):
+			unmeasured = got.unmeasured
+		case got.work != nil || a.value == (results.Metric{}):
 			a.value = got.Metric
 		}
 	}
-	if unreadable != nil {
+	switch {
+	case unreadable != nil:
 		a.skip("no comparable metric")
 		a.unchecked = fmt.Sprintf("%v was not checked: %v", a, unreadable)
-		return
+	case unmeasured != "":
+		a.leaveUnmeasured(unmeasured)
+	default:
+		a.property.Checked = 1
 	}
-	a.property.Checked = 1
 }
 
-// readMetric returns the value for one comparison. For an upper bound on a percentile, the unfinished work that is known to exceed
-// the bound ranks last.
+// readMetric returns the value for one comparison.
 func (a *assertion) readMetric(run *measured, c comparison, t threshold) (got metricValue, err error) {
-	if a.tally != nil {
-		return metricValue{Metric: a.tally.metric()}, nil
-	}
-	got.Metric, err = findMetric(run.metrics, a.Metric)
 	s, isStatistic := statisticOf(a.Metric)
-	if !isStatistic {
-		return got, err
+	switch {
+	case a.tally != nil:
+		got = exactly(a.tally.metric())
+	case isStatistic && s.isCount:
+		m := a.measureOf(s, run)
+		got = exactly(results.Metric{Value: float64(m.Finished)})
+		got.allowForOpenWork(m, countsWork, run.Ending)
+	case isStatistic:
+		got, err = a.readPercentile(s, run, c, t)
+	default:
+		got, err = readPlainMetric(a.Metric, run)
 	}
+	rest := a.scope.unmeasured(run.Ending)
+	switch {
+	case rest == "":
+	case err != nil:
+		err = fmt.Errorf("%w: %s", err, rest)
+	default:
+		got.allowForLaterWork(rest, isStatistic && !s.isCount)
+	}
+	return got, err
+}
+
+// measureOf returns the part of a statistic's distribution that is in the assertion's scope.
+func (a *assertion) measureOf(s statistic, run *measured) delays.Measure {
 	m := s.measureIn(run.measures)
 	if hasScope(&a.Assertion) {
 		m = m.Select(a.scope.includes)
 	}
-	if err != nil || hasScope(&a.Assertion) {
-		got.Metric, err = s.ofFinished(m)
-	}
+	return m
+}
+
+// readPercentile returns a percentile. Work that failed ranks last for an upper bound, and is left out for any other.
+func (a *assertion) readPercentile(s statistic, run *measured, c comparison, t threshold) (metricValue, error) {
+	m := a.measureOf(s, run)
 	bound, wrongUnit := t.in("s")
-	isUpperBound := c.is("below") || c.is("at_most")
-	if s.isCount || !isUpperBound || wrongUnit != nil {
-		return got, err
+	isUpperBound := c.is("below", "at_most") && wrongUnit == nil
+	if !isUpperBound {
+		m.Misses = slices.DeleteFunc(slices.Clone(m.Misses), func(x delays.Miss) bool { return x.Cause.Failed() })
 	}
-	m = m.Exceeding(time.Duration(math.Round(bound*1e9)), run.end)
-	got.work = &m
-	if m.Late() == 0 {
-		return got, err
+	least, most, hasWork := m.PercentileRange(s.percent, run.Ending)
+	if !hasWork {
+		return metricValue{}, fmt.Errorf("the run has no value of %q for it", s.distribution)
 	}
-	got.Metric = results.Metric{Value: math.Inf(1), Unit: "s"}
-	if took, finished := m.Percentile(s.percent); finished {
-		got.Value = took.Seconds()
+	got := metricValue{Metric: results.Metric{Value: seconds(least), Unit: "s"}, least: seconds(least), most: seconds(most), provisional: true}
+	if recorded, err := findMetric(run.metrics, a.Metric); err == nil && m.Late() == 0 && !hasScope(&a.Assertion) {
+		got = exactly(recorded) // a histogram rounds its ranks, and the bound must agree with what the run prints
+	}
+	if least < most {
+		got.unmeasured = fmt.Sprintf("%s is at least %s, but %s", a.Metric, results.Amount(got.least, "s"), stillOpen(m, run.Ending))
+	}
+	if !isUpperBound {
+		return got, nil
+	}
+	exceeding := m.Exceeding(time.Duration(math.Round(bound*1e9)), run.End)
+	got.work = &exceeding
+	got.Value = got.most
+	if took, finished := exceeding.Percentile(s.percent); got.violates(c, bound) && m.Late() > 0 {
+		got.Value = math.Inf(1)
+		if finished {
+			got.Value = took.Seconds()
+		}
 	}
 	return got, nil
+}
+
+func seconds(d time.Duration) float64 {
+	if d == delays.Forever {
+		return math.Inf(1)
+	}
+	return d.Seconds()
 }
 
 // metricViolation describes a comparison that does not hold.
@@ -102,6 +176,9 @@ func (a *assertion) metricViolation(c comparison, got metricValue, want float64,
 	} else {
 		x.Got = results.Amount(got.Value, got.Unit)
 		_, x.Gap = c.test(got.Value, want)
+	}
+	if got.mayHold(c, want) {
+		x.What += "; " + got.unmeasured
 	}
 	if got.work == nil {
 		return x

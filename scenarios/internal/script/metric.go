@@ -44,9 +44,12 @@ func checkMetricName(metric string, open []string) error {
 		}
 		sources, name = []string{source}, rest
 	}
-	base, suffix := name, ""
+	if base, isMean := cutMean(metric); isMean && isDistribution(base) {
+		return fmt.Errorf("%[1]s has no mean; write %[1]s p50 for its median, or %[1]s p100 for its maximum", base)
+	}
+	base := name
 	if s, ok := parseStatistic(name); ok {
-		base, suffix = s.distribution, strings.TrimPrefix(name, s.distribution)
+		base = s.distribution
 	}
 	var known []string
 	for _, source := range sources {
@@ -55,11 +58,44 @@ func checkMetricName(metric string, open []string) error {
 	if slices.ContainsFunc(known, func(pattern string) bool { return matches(pattern, name) || matches(pattern, base) }) {
 		return nil
 	}
-	hint := suggest.Hint(name, known)
-	if near := suggest.Nearest(base, known); hint == "" && near != "" {
-		hint = " (did you mean " + near + suffix + "?)"
+	hint := ""
+	if near := nearestMetric(name, sources); near != "" {
+		hint = " (did you mean " + strings.TrimSuffix(metric, name) + near + "?)"
 	}
 	return fmt.Errorf("unknown metric %q%s; lgos-sim list metrics shows them", metric, hint)
+}
+
+// cutMean removes a word for the mean from the end of a metric.
+func cutMean(metric string) (base string, found bool) {
+	i := strings.LastIndex(metric, " ")
+	return metric[:max(i, 0)], slices.Contains([]string{"avg", "average", "mean"}, metric[i+1:])
+}
+
+// nearestMetric returns the metric that a name most likely misspells, in a form that a bound accepts, or "". A distribution
+// keeps the statistic that the name has, and otherwise gets one.
+func nearestMetric(name string, sources []string) string {
+	var plain, withStatistics []string
+	for _, source := range sources {
+		withStatistics = append(withStatistics, distributions()[source]...)
+		plain = append(plain, knownMetrics(source)...)
+	}
+	isPattern := func(name string) bool { return strings.Contains(name, "*") }
+	withStatistics = slices.DeleteFunc(withStatistics, isPattern)
+	plain = slices.DeleteFunc(plain, func(name string) bool {
+		_, isStatistic := parseStatistic(name)
+		return isStatistic || isPattern(name) || isDistribution(name)
+	})
+	if s, ok := parseStatistic(name); ok {
+		if near := suggest.Nearest(s.distribution, withStatistics); near != "" && s.check() == nil {
+			return near + strings.TrimPrefix(name, s.distribution)
+		}
+		name = s.distribution
+	}
+	near := suggest.Nearest(name, append(plain, withStatistics...))
+	if slices.Contains(withStatistics, near) && near != timeToConverge {
+		return near + " p50"
+	}
+	return near
 }
 
 func matches(pattern, name string) bool {

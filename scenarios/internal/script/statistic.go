@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/delays"
-	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // statistic is a percentile of a distribution, or its count.
@@ -21,8 +20,12 @@ type statistic struct {
 // timeToConverge is the distribution whose name alone stands for its maximum: the time until the last replica has caught up.
 const timeToConverge = "time to converge"
 
-// statisticForm matches NAME count, NAME p99.9 and, as k6 writes it, NAME p(99.9).
-var statisticForm = regexp.MustCompile(`^(.+) (?:count|p(\d+(?:\.\d+)?)|p\((\d+(?:\.\d+)?)\))$`)
+// statisticForm matches NAME count, NAME p99.9 and, as k6 writes it, NAME p(99.9). It also matches the namedPercentiles.
+var statisticForm = regexp.MustCompile(`^(.+) (?:count|p(\d+(?:\.\d+)?)|p\((\d+(?:\.\d+)?)\)|(min|med|median|max))$`)
+
+func namedPercentiles() map[string]string {
+	return map[string]string{"min": "0", "med": "50", "median": "50", "max": "100"}
+}
 
 // parseStatistic reports whether a metric's name has the form of a statistic. The distribution need not exist.
 func parseStatistic(metric string) (statistic, bool) {
@@ -33,7 +36,7 @@ func parseStatistic(metric string) (statistic, bool) {
 	if m == nil {
 		return statistic{}, false
 	}
-	digits := m[2] + m[3]
+	digits := m[2] + m[3] + namedPercentiles()[m[4]]
 	percent, _ := strconv.ParseFloat(digits, 64) // too many digits give infinity, which check refuses
 	return statistic{distribution: m[1], isCount: digits == "", percent: percent}, true
 }
@@ -58,19 +61,6 @@ func (s statistic) measureIn(all []delays.Measure) delays.Measure {
 		return delays.Measure{}
 	}
 	return all[i]
-}
-
-// ofFinished returns the statistic of the work that finished.
-func (s statistic) ofFinished(m delays.Measure) (results.Metric, error) {
-	if s.isCount {
-		return results.Metric{Value: float64(m.Finished)}, nil
-	}
-	m.Misses = nil
-	took, ok := m.Percentile(s.percent)
-	if !ok {
-		return results.Metric{}, fmt.Errorf("the run has no value of %q for it", s.distribution)
-	}
-	return results.Metric{Value: took.Seconds(), Unit: "s"}, nil
 }
 
 // isNamed reports whether a metric, as NAME or SOURCE/NAME, is a source's metric that matches a pattern.

@@ -41,9 +41,10 @@ func (r *Run) Verdicts(record *results.Record, measures []delays.Measure, v sim.
 	}
 	clear(r.versions)
 	end := time.Duration(record.Virtual)
-	run := &measured{metricsOf(record), measures, end}
+	run := &measured{metricsOf(record), measures, delays.Ending{Calm: r.calm, End: end}}
 	var values []results.Metric
 	for _, a := range r.assertions {
+		reachesTheEnd := !a.decided && cut == "" && a.Metric == ""
 		switch {
 		case cut != "" && !a.decided:
 			a.skip(skipCut)
@@ -57,6 +58,9 @@ func (r *Run) Verdicts(record *results.Record, measures []delays.Measure, v sim.
 			r.decide(a, end, r.observe(a, v), v)
 		case a.violation != nil && cut == "" && !a.isPeriod() && a.Agree == nil:
 			r.reviewAtEnd(a, v)
+		}
+		if reachesTheEnd {
+			a.reviewPeriod(run.Ending)
 		}
 		assertions = append(assertions, a.outcome)
 		if value, ok := a.measuredValue(); ok {

@@ -34,6 +34,9 @@ type window struct {
 
 func (w window) isPeriod() bool { return w.mode != once && w.mode != eventually }
 
+// isInvariant reports whether the assertion is a claim about every instant of a period.
+func (w window) isInvariant() bool { return w.mode == always || w.mode == never }
+
 func isEnd(at string) bool { return strings.EqualFold(strings.TrimSpace(at), "end") }
 
 // windowOf returns when an assertion is checked. An error starts with the key that is wrong.

@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -111,7 +112,9 @@ func (b *builder) addScriptVerdicts(r *results.Record, res *sim.Result, end sim.
 	if b.script == nil || res.Problem.Code == sim.Hung {
 		return
 	}
-	verdicts := b.countedVerdicts(b.script.Verdicts(r, b.measuredDelays(), end))
+	measures := b.measuredDelays()
+	b.script.ShowSlowWork(b.settings.Observe, measures, time.Duration(r.Virtual))
+	verdicts := b.countedVerdicts(b.script.Verdicts(r, measures, end))
 	cut := r.Cut != "" || r.Broke != ""
 	r.Warnings = append(r.Warnings, b.script.Warnings(cut, end)...)
 	if !cut {

@@ -63,7 +63,8 @@ type shrinker struct {
 	violation results.Violation // of the original run
 	servers   netsim.HostSet
 
-	failedSteps []string // of the original run
+	failedSteps []string    // of the original run
+	bound       failedBound // zero unless the failure is that of a bound on a metric
 }
 
 // attempt is the run of one candidate, which may still be in progress.
@@ -128,6 +129,7 @@ func shrink(p *scenarios.PlanFile, o Shrinking, focused bool) (*Shrunk, error) {
 		return nil, fmt.Errorf("%w: a second run does not repeat the failure %q", ErrNotFailing, s.out.Why)
 	}
 	s.passes()
+	s.out.Cause = s.bound.causeIn(s.cur)
 	s.tryOtherSeeds()
 	if s.out.Record, err = s.run(context.Background(), s.cur, trialSettings{}); err != nil {
 		return nil, err
@@ -255,9 +257,12 @@ func (s *shrinker) adoptFirst(doing string, list []*scenarios.PlanFile) (int, bo
 	s.doing, list = doing, slices.Clone(list)
 	keys := make([][32]byte, len(list))
 	for i, p := range list {
-		if list[i] = s.withValidSteps(p); list[i] != nil {
-			keys[i] = keyOf(list[i])
+		list[i] = s.withValidSteps(p)
+		if list[i] == nil || s.bound.lostCause(list[i]) {
+			list[i] = nil
+			continue
 		}
+		keys[i] = keyOf(list[i])
 	}
 	known := func(i int) bool {
 		t := s.runs[keys[i]]
@@ -286,7 +291,7 @@ func (s *shrinker) adoptFirst(doing string, list []*scenarios.PlanFile) (int, bo
 		} else {
 			s.out.Cached++
 		}
-		if t.failed {
+		if t.failed && s.failsByCause(p) {
 			s.cancel(keys[i+1:])
 			s.cur, s.out.After = p, sizeOf(p)
 			s.reportProgress()
@@ -346,7 +351,11 @@ func (s *shrinker) shows(r *results.Record) bool {
 
 // exhausted reports whether the budget is used up. Some runs are reserved for checking the result.
 func (s *shrinker) exhausted() bool {
-	return s.out.Tries >= s.o.Tries-otherSeeds-1 || s.o.Context.Err() != nil
+	reserved := otherSeeds + 1
+	if len(s.bound.causes) > 0 { // a candidate takes two runs
+		reserved++
+	}
+	return s.out.Tries >= s.o.Tries-reserved || s.o.Context.Err() != nil
 }
 
 func (s *shrinker) reportProgress() {

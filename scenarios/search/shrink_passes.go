@@ -18,6 +18,7 @@ import (
 func (s *shrinker) passes() {
 	s.servers = servers(s.cur)
 	s.adopt("removing the generators", s.withoutOtherExpectations(withoutGenerators(s.cur)))
+	s.pinBound()
 	for before := [32]byte{}; before != keyOf(s.cur) && !s.out.Spent; {
 		before = keyOf(s.cur)
 		for s.adoptAny("removing a kind of fault or script", withoutKinds(s.cur)) {
@@ -29,6 +30,7 @@ func (s *shrinker) passes() {
 		s.adoptAny("keeping only a few hosts", s.smallSubsets())
 		s.removeHosts()
 		s.minimize("removing scripts and faults", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), keepEntries)
+		s.simplifyNumbers(harsher)
 		s.minimize("removing requests", len(actions(s.cur)), keepActions)
 		for s.adoptAny("replacing other builds", withFewerBuilds(s.cur)) {
 		}
@@ -36,6 +38,7 @@ func (s *shrinker) passes() {
 		}
 		for s.adoptAny("shortening fault windows", shorterWindows(s.cur)) {
 		}
+		s.simplifyNumbers(milder)
 		s.adoptAny("removing all samples", []*scenarios.PlanFile{keepSamples(s.cur, nil)})
 		s.minimize("removing samples", len(s.cur.Plan.Samples), keepSamples)
 		for s.adoptAny("ending earlier", s.earlierEnds()) {

@@ -36,6 +36,8 @@ type Shrunk struct {
 	Failing int     `json:"failing"`
 	Took    float64 `json:"took_s"`
 
+	Cause string `json:"cause,omitempty"` // for a failed bound: what Plan has without which the bound holds, such as "the fault slow"
+
 	Plan   *scenarios.PlanFile `json:"-"`
 	Record *results.Record     `json:"-"` // of the run of Plan
 
@@ -60,6 +62,9 @@ func (s *Shrunk) Comment(of string) string {
 		b.WriteString(lines.String())
 	}
 	say(fmt.Sprintf("Shrunk from %s: %s.", of, strings.TrimRight(cmp.Or(s.Why, s.Kind), ".")))
+	if s.Cause != "" {
+		say("Without " + s.Cause + ", it does not fail.")
+	}
 	if s.Plan.Bound > 0 {
 		say("It fails before max-events ends it. Remove that line once the bug is fixed.")
 	}

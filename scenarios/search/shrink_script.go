@@ -99,7 +99,7 @@ func (s *shrinker) sameScriptFailure(r *results.Record) bool {
 	case was.Gap < 0:
 		return was.Gap <= now.Gap && now.Gap < 0
 	case was.Gap > 0:
-		return now.Gap > 0
+		return now.Gap > 0 && s.bound.allowsGap(now.Gap)
 	}
 	return was.Got == now.Got
 }

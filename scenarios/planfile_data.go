@@ -20,6 +20,7 @@ const maxStoredFile = 32 << 20
 // planScenario returns the scenario as a plan holds it: with the files that the run read, instead of the folder they were in.
 func (b *builder) planScenario() Scenario {
 	s := spec.WithGapsApplied(spec.WithInactive(b.pinBuilds(b.scenario), b.written, b.position))
+	s.Seed = 0 // a plan has the seed of its run
 	files := maps.Clone(b.data.bytes)
 	delete(files, generated)
 	read := len(files)

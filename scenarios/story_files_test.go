@@ -42,7 +42,7 @@ func checkEachFile(t *testing.T, pattern string) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			err = scenarios.Check(s, scenarios.Settings{Seed: 1})
+			err = scenarios.Check(s, scenarios.Settings{Seed: max(s.Seed, 1)})
 			if err != nil {
 				t.Error(err)
 			}

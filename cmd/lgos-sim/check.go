@@ -57,7 +57,7 @@ The exit code is 3 if any file has a mistake, or with --strict a warning, and ot
 		},
 	}
 	fs := cmd.Flags()
-	fs.Uint64Var(&settings.Seed, "seed", 1, "seed from which the plan is generated")
+	fs.Uint64Var(&settings.Seed, "seed", 1, "seed from which the plan is generated, in place of a scenario's own")
 	fs.IntVar(&settings.Nodes, "nodes", 0, "number of nodes (default: the scenario's)")
 	fs.StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`; describe lists the keys")
 	fs.BoolVar(&strict, "strict", false, strictUsage)
@@ -72,6 +72,7 @@ func checkScenario(cmd *cobra.Command, name string, settings scenarios.Settings,
 	if err != nil {
 		return err
 	}
+	settings.Seed = seedFor(cmd, name, s, settings.Seed)
 	warned := firstError(reportWarnings(stderr, name, s, strict), reportSettings(cmd, s, settings, strict))
 	p, err := scenarios.NewPlan(s, settings)
 	if _, located := errors.AsType[yamlfile.Problems](err); located {

@@ -42,6 +42,8 @@ type runFlags struct {
 	against           againstFlags
 	noExcuse          noExcuseFlag
 	variant           variantFlag
+
+	seedGiven bool // --seed or --seeds replaces the seeds that scenarios name
 }
 
 func newRun() *cobra.Command {
@@ -64,7 +66,7 @@ of the second are called NAME_2.`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
 	fs := cmd.Flags()
-	fs.Uint64Var(&f.seed, "seed", 1, "seed of all random choices")
+	fs.Uint64Var(&f.seed, "seed", 1, seedUsage)
 	fs.Uint64Var(&f.luck, "luck", 0, "network seed: varies only packet delay and loss (default: from --seed)")
 	fs.StringVar(&f.seeds, "seeds", "", "run every seed of `SEEDS`, such as 1..50, 1-50 or 1,2,3")
 	fs.IntVar(&f.runs, "runs", 0, "run `N` seeds, counting up from --seed")
@@ -200,6 +202,10 @@ func (f *runFlags) listJobs(stderr io.Writer, args []string) ([]job, error) {
 		if err != nil {
 			return nil, err
 		}
+		if !own && !f.seedGiven && s.Seed != 0 {
+			seeds = countFrom(s.Seed, len(seeds))
+		}
+		noteReplacedSeed(stderr, name, s, seeds...)
 		if !slices.Contains(named, arg) && leftOutForExec(stderr, name, s) {
 			continue
 		}

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"slices"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // maxSeeds limits the seeds of --seeds and --runs.
@@ -60,10 +62,37 @@ func (f *runFlags) chooseSeeds(cmd *cobra.Command, args []string) error {
 			return fmt.Errorf("%s already has a seed: remove --%s", args[0], flag)
 		}
 	}
+	f.seedGiven = cmd.Flags().Changed("seed") || f.seeds != ""
 	dropsSeed := cmd.Flags().Changed("seed") && f.seeds != ""
 	warnOfIgnored(cmd, noEffect{dropsSeed, "seed", "beside --seeds; add it to that list, or count from it with --runs"})
 	if dropsSeed && f.strict {
 		return errStrictFlags
 	}
 	return expandRuns(cmd, &f.seeds, f.seed, f.runs)
+}
+
+const seedUsage = "seed of all random choices, in place of a scenario's own"
+
+// countFrom returns n seeds, counting up from the first.
+func countFrom(first uint64, n int) (seeds []uint64) {
+	for i := range uint64(n) {
+		seeds = append(seeds, first+i)
+	}
+	return seeds
+}
+
+// seedFor returns the seed of a scenario's run in a command that has the flag --seed.
+func seedFor(cmd *cobra.Command, name string, s scenarios.Scenario, flag uint64) uint64 {
+	if s.Seed != 0 && !cmd.Flags().Changed("seed") {
+		return s.Seed
+	}
+	noteReplacedSeed(cmd.ErrOrStderr(), name, s, flag)
+	return flag
+}
+
+// noteReplacedSeed says if a scenario has its own seed, and the command line chooses only others.
+func noteReplacedSeed(w io.Writer, name string, s scenarios.Scenario, seeds ...uint64) {
+	if s.Seed != 0 && !slices.Contains(seeds, s.Seed) {
+		printError(w, fmt.Sprintf("note: %s has the seed %d, which this command replaces; a failure may show only with that seed", name, s.Seed))
+	}
 }

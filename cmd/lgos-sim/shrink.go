@@ -34,12 +34,13 @@ func newShrink() *cobra.Command {
 		Use:   "shrink RUN",
 		Short: "Reduce a failing run to a small plan that still fails",
 		Long: `shrink removes hosts, Byzantine behaviour, faults and requests from the plan of a failing run,
-shortens its fault windows and simplifies its network. It keeps a change if the same property is
-still violated. The result is a plan that replay and explain accept. It is called fragile unless it
-also fails with 3 other network seeds.
+simplifies the times and numbers of its faults, and simplifies its network. It keeps a change if the
+same property is still violated, and a bound on a metric must also keep its cause. The result is a
+plan that replay and explain accept. It is called fragile unless it also fails with 3 other network
+seeds.
 
 --story also writes the remaining requests as a scenario with steps, beside the plan. It fails in
-the same way, and is meant to be read, and kept as a test.
+the same way with the seed that it names, and is meant to be read, and kept as a test.
 
 RUN is a record, its folder, a plan, or NAME@SEED. Ctrl-C keeps the smallest plan so far.
 Exit codes: 0 shrunk; 2 the run does not fail, or fails differently than recorded, or no story fails
@@ -111,6 +112,9 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	}
 	p := newPrinter(w)
 	p.row("fails   ", s.Why)
+	if s.Cause != "" {
+		p.row("cause   ", s.Cause+", without which the plan does not fail")
+	}
 	p.row("before  ", s.Before.String())
 	p.row("after   ", s.After.String())
 	p.row("tries   ", s.Effort())
@@ -140,7 +144,7 @@ func (f *shrinkFlags) writeStory(p *printer, status *statusLine, s *search.Shrun
 	if err != nil {
 		return err
 	}
-	p.row("story   ", fmt.Sprintf("%s; fails in the same way with %d of the first %d seeds", plural(story.Steps, "step"), story.Failing, story.Seeds))
-	fmt.Fprintln(p, withExec(fmt.Sprintf("run     lgos-sim run %s --seed %d", shell.Path(file), story.Seed)))
+	p.row("story   ", fmt.Sprintf("%s with seed %d; fails in the same way with %d of the first %d seeds", plural(story.Steps, "step"), story.Seed, story.Failing, story.Seeds))
+	fmt.Fprintln(p, withExec("run     lgos-sim run "+shell.Path(file)))
 	return nil
 }

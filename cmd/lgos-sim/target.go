@@ -142,7 +142,7 @@ func hasSeed(arg string) bool {
 	return own
 }
 
-// findRun resolves RUN: a record, its folder, a plan, or NAME@SEED.
+// findRun resolves RUN: a record, its folder, a plan, NAME@SEED, or a scenario's file that has a seed.
 func findRun(arg string) (*target, error) {
 	info, err := os.Stat(arg)
 	if err != nil {
@@ -182,6 +182,9 @@ func findRun(arg string) (*target, error) {
 		return t, nil
 	case strings.HasPrefix(string(bytes.TrimSpace(b)), "{"):
 		return findRecord(arg)
+	}
+	if s, err := scenarios.Load(arg); err == nil && s.Seed != 0 {
+		return &target{scenario: s, seed: s.Seed}, nil
 	}
 	return nil, fmt.Errorf("%s is neither a record nor a plan; for a scenario say which seed, as in %s@1", arg, arg)
 }

@@ -68,6 +68,7 @@ the first process. This build must have saved it, with run and without --workers
 				if err != nil {
 					return err
 				}
+				seed := seedFor(cmd, name, s, seed)
 				warnOfSettings(cmd, s, settings)
 				flags := []string{"run", name, "--seed", strconv.FormatUint(seed, 10), "--nodes", strconv.Itoa(nodes), "--device", device}
 				flags = slices.Concat(flags, against.args(), execArgs())
@@ -122,7 +123,7 @@ the first process. This build must have saved it, with run and without --workers
 			return exitFor(results.Decide(counted...), cmp.Or(message, "a run did not have the expected outcome"))
 		},
 	}
-	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed of all random choices")
+	cmd.Flags().Uint64Var(&seed, "seed", 1, seedUsage)
 	cmd.Flags().IntVar(&nodes, "nodes", 0, "number of nodes (default: the scenario's)")
 	cmd.Flags().IntVar(&workers, "workers", 2, "threads of the second process; 0 uses the sequential engine")
 	cmd.Flags().StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`")

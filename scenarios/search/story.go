@@ -24,7 +24,7 @@ var ErrNoStory = errors.New("there is no story")
 type Story struct {
 	Text  []byte
 	Why   string // how its run fails
-	Seed  uint64 // the lowest with which it does
+	Seed  uint64 // the lowest with which it does; Text names it
 	Steps int
 
 	Seeds, Failing int // it was run with the seeds from 1 to Seeds, and fails with Failing of them
@@ -59,7 +59,8 @@ type storyWriter struct {
 
 	filler      scenarios.Step // for external nodes, in place of a sign-in
 	keepsGroups bool           // hosts get no groups of their own, since an external node may read the names
-	asserts     Kind           // a violation of history on external nodes, for which the story has an assertion; or zero
+	asserts     Kind           // a violation of history on external nodes, for which the story has an assertion or a step; or zero
+	wrongReply  wrongReply     // how that step fails; zero if there is an assertion
 
 	custom []scenarios.Fault // of extensions. They stay as written, since only their code knows what a window means
 }
@@ -148,6 +149,7 @@ func (w *storyWriter) transcribe(p *scenarios.PlanFile) (omitted int, err error)
 		}
 	}
 	s.Steps, omitted = transcript.Steps(w.cast.env(&s), &p.Plan)
+	w.wrongReply.expectIn(s.Steps)
 	if len(s.Steps) == 0 { // a scenario needs one
 		s.Steps = []scenarios.Step{w.firstSignIn(&s)}
 	}
@@ -262,7 +264,7 @@ func (w *storyWriter) runWith(d draft, seed uint64, set scenarios.Settings) (*sc
 // failure returns how a run shows the failure, and whether it does. The property of a step is named after its line, which
 // differs in the story.
 func (w *storyWriter) failure(r *results.Record) (Kind, bool) {
-	if w.asserts != (Kind{}) && len(failedSteps(r)) > 0 { // the assertion presumes that its writes were acknowledged
+	if w.asserts != (Kind{}) && !w.presumptionsHold(r) {
 		return w.kind, false
 	}
 	for _, k := range Failures(r) {
@@ -392,12 +394,13 @@ func (w *storyWriter) finish() (*Story, error) {
 	if story.Failing == 0 {
 		return nil, fmt.Errorf("%w: a second run does not repeat the failure", ErrNoStory)
 	}
+	s.Seed = story.Seed
 	text, err := w.text(w.cur)
 	if err != nil {
 		return nil, err
 	}
 	var comment strings.Builder
-	wrap(&comment, "# ", fmt.Sprintf("Until its bug is fixed, this fails with seed %d: %s", story.Seed, story.Why))
+	wrap(&comment, "# ", "Until its bug is fixed, this fails: "+story.Why)
 	story.Text = append([]byte(comment.String()), text...)
 	if len(story.Text) > spec.MaxFile {
 		return nil, fmt.Errorf("%w: %w", ErrNoStory, errTooLong)

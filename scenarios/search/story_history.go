@@ -30,41 +30,59 @@ type loggedTranscript struct {
 // UseClientLogs implements clientlog.Reader.
 func (t *loggedTranscript) UseClientLogs(logs func() []*clientlog.Log) { t.logs = logs }
 
+// operations returns the operations of all clients, with their last writes.
+func (t *loggedTranscript) operations() (all []*clientlog.Op) {
+	if t.logs == nil {
+		return nil
+	}
+	for _, log := range t.logs() {
+		all = append(all, log.Ops...)
+		if log.Probe != nil {
+			all = append(all, log.Probe)
+		}
+	}
+	return all
+}
+
 // wrongRead is the read in which a violation shows.
 type wrongRead struct {
 	*clientlog.Op
 	violation  results.Violation
 	others     []*clientlog.Op // the other operations on its object
 	transcript *script.Transcript
+
+	presumed []scenarios.Assertion // what must hold for the assertion on the read to be justified
 }
 
 // findWrongRead returns the read that a violation names, or nil if it names none.
 func (t *loggedTranscript) findWrongRead(x results.Violation) *wrongRead {
-	var all []*clientlog.Op
-	if t.logs != nil {
-		for _, log := range t.logs() {
-			all = append(all, log.Ops...)
-		}
-	}
+	all := t.operations()
 	i := slices.IndexFunc(all, func(op *clientlog.Op) bool { return op.Request == x.Request })
 	if i < 0 || all[i].Action != clientlog.Read || all[i].Outcome != clientlog.Answered || all[i].Malformed != "" {
 		return nil
 	}
 	read := all[i]
 	others := slices.DeleteFunc(all, func(op *clientlog.Op) bool { return op == read || op.Object != read.Object })
-	return &wrongRead{read, x, others, &t.Transcript}
+	return &wrongRead{Op: read, violation: x, others: others, transcript: &t.Transcript}
 }
 
-// assertHistory gives a scenario the assertion for a violation, which is then the failure to keep.
+// assertHistory gives a scenario the assertion or the expected reply for a violation, which is then the failure to keep.
 func (w *storyWriter) assertHistory(s *scenarios.Scenario, t *loggedTranscript, x results.Violation) error {
 	_, name, _ := strings.Cut(w.asserts.Reason, "/")
+	switch name {
+	case "progress":
+		return w.expectProgress(s, t, x)
+	case "linearizability":
+		return fmt.Errorf("%w: %s depends on which requests overlap in time, which a fix changes, so no assertion on a step expresses it; "+
+			"keep the shrunk plan as the test", ErrNoStory, w.asserts)
+	}
 	a := scenarios.Assertion{Name: name, Step: wrongReadName}
 	read := t.findWrongRead(x)
 	if read == nil || !read.expect(&a) {
 		return fmt.Errorf("%w: no assertion on one read expresses this violation of %s, and that checker does not read steps", ErrNoStory, w.asserts)
 	}
 	t.Require(read.Request, wrongReadName)
-	s.Assert, s.Promises = []scenarios.Assertion{a}, nil
+	s.Assert, s.Promises = append(read.presumed, a), nil
 	w.kind = Kind{script.AssertionsChecker, script.AssertionsChecker + "/" + name}
 	return nil
 }
@@ -78,6 +96,8 @@ func (r *wrongRead) expect(a *scenarios.Assertion) bool {
 		return r.expectWrittenValues(a)
 	case "no-lost-write", "read-your-writes", "monotonic-reads":
 		return r.expectEarlierWrites(a)
+	case "insertion-in-place":
+		return r.expectInsertionInPlace(a)
 	}
 	return false
 }
@@ -220,7 +240,20 @@ func (r *wrongRead) written(value int64) any {
 
 // isPresumed reports whether the story's assertion presumes a step, so that removing it would make the assertion false for any node.
 func (w *storyWriter) isPresumed(step scenarios.Step) bool {
-	return w.asserts != (Kind{}) && len(step.Reply) == 0
+	return w.asserts != (Kind{}) && !slices.Contains(step.Reply, script.AnyReply)
+}
+
+// presumptionsHold reports whether no step or assertion of a run fails, other than the one that stands for the violation.
+func (w *storyWriter) presumptionsHold(r *results.Record) bool {
+	for _, checker := range script.Checkers() {
+		v, _ := r.Verdict(checker)
+		for _, x := range v.Violations {
+			if x.Property != w.kind.Reason && !w.wrongReply.is(x) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // simplifyAsserted simplifies a story only in ways that leave a correct node the time to meet the assertion.

@@ -110,6 +110,9 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 			return s, set, v, err
 		}
 		s = spec.Extend(s, w.Extensions)
+		if isFirstRun := r[0] < len(w.Bases); isFirstRun && s.Seed != 0 {
+			set.Seed = s.Seed
+		}
 		set.Nodes = w.NodesOf(s)
 		v.resized = set.Nodes != s.Nodes
 	}

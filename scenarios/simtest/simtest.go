@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,7 +21,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// Options configures Run. The zero value runs seeds 1 to 3.
+// Options configures Run. The zero value runs seeds 1 to 3. A scenario's own seed is always run as well.
 type Options struct {
 	Seeds      string               // such as "7", "1..50" or "1,2,3"
 	Settings   scenarios.Settings   // of every run, apart from the seed
@@ -50,6 +51,11 @@ func Run[S string | scenarios.Scenario](t *testing.T, scenario S, o Options) {
 	ranges, err := quantity.Ranges(cmp.Or(o.Seeds, "1..3"))
 	if err != nil {
 		t.Fatalf("Options.Seeds: %v", err)
+	}
+	own := r.scenario.Seed
+	hasOwn := func(seeds quantity.Range) bool { return seeds.First <= own && own <= seeds.Last }
+	if own != 0 && !slices.ContainsFunc(ranges, hasOwn) {
+		ranges = slices.Insert(ranges, 0, quantity.Range{First: own, Last: own})
 	}
 	for _, seeds := range ranges {
 		for seed := seeds.First; ; seed++ {

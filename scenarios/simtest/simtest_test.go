@@ -79,3 +79,17 @@ func TestOptionsKeepTheScenariosChecker(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestAScenariosOwnSeedRunsOnce(t *testing.T) {
+	s, err := scenarios.Parse("own.yaml", []byte("nodes: 3\nduration: 5s\nseed: 7\nwork: {kind: chat, operations: 5}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for seeds, want := range map[string]int{"1": 2, "7": 1} {
+		runs := 0
+		Run(t, s, Options{Seeds: seeds, Settings: scenarios.Settings{Ready: func(int) { runs++ }}})
+		if runs != want {
+			t.Errorf("with the seeds %s: want %d runs, got %d", seeds, want, runs)
+		}
+	}
+}

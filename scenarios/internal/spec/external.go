@@ -52,7 +52,7 @@ func (s *Scenario) checkExternal() error {
 	}
 	only("", s, "name", "about", "nodes", "duration", "sample", "network", "spaces", "groups", "work", "faults", "node", "disk",
 		"durable", "durable_why", "waive", "expect", "promises", "published", "topology", "edges", "rates", "data_folder",
-		"steps", "assert", "node_range")
+		"steps", "assert", "node_range", "seed")
 	only("node.", &s.Node, "fanout", "kernel") // every plan states a kernel
 	if len(s.Spaces) > 1 {
 		errs = append(errs, errors.New("spaces: external nodes form one network; remove the key"))

@@ -36,6 +36,8 @@ type Scenario struct {
 	Waive    []Waiver      `yaml:"waive,omitempty"`   // checkers that may have nothing to check, and conformance properties that may be violated
 	Expect   []string      `yaml:"expect,omitempty"`  // entries of the form "fail CHECKER": the run passes only if those checkers fail and the others pass
 
+	Seed uint64 `yaml:"seed,omitempty"` // the seed at which it is a test: the default of run, and always among the seeds of ci and sweep; a run from Go has that of its settings
+
 	Gaps []Gap         `yaml:"gaps,omitempty"` // idle time that is inserted into the run, in addition to the duration
 	Tail time.Duration `yaml:"tail,omitempty"` // least length of the quiescent period, so that long timers expire; 0 means what the liveness checks need
 

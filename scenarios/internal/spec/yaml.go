@@ -36,6 +36,9 @@ func Read(file string, b []byte, x Extensions, dryRun func(Scenario) error) (Sce
 	}
 	normalize(&s)
 	readZeros(&s, doc)
+	if !doc.Has("seed") {
+		s.Seed = seedInComment(b)
+	}
 	fillDefaults(&s, doc)
 	warnOfIgnored(&s, doc)
 	warnOfDeadNetwork(&s, doc)

@@ -41,7 +41,7 @@ func zeroRules() []zeroRule {
 	return []zeroRule{
 		{"key/scenario", "durable", zeroLiteral, ""},
 		{"key/scenario", "tail node_range", zeroPlain, ""},
-		{"key/scenario", "edges", zeroUnset, ""},
+		{"key/scenario", "edges seed", zeroUnset, ""},
 		{"key/groups", "count share", zeroOff, "count share"},
 		{"key/groups", "count share", zeroUnset, ""},
 		{"key/groups.relay", "circuits time bytes", zeroPlain, ""},

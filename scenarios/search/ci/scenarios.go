@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// scenarios runs each scenario once, with a seed derived from the commit: a user's file as written, the others at a small size.
+// scenarios runs each scenario once, with its own seed or one derived from the commit: a user's file as written, the others at a small size.
 func (r *runner) scenarios() error {
 	r.begin("scenarios")
 	runs, err := r.round(0)
@@ -125,6 +125,9 @@ func (r *runner) round(n int) ([]Trial, error) {
 		if n > 0 {
 			runs[i], err = r.runScenario(src, set)
 			return err
+		}
+		if src.Scenario.Seed != 0 { // its failure may need that seed, which means nothing at another size
+			set.Seed, set.Nodes = src.Scenario.Seed, src.Scenario.Nodes
 		}
 		small, passed, err := r.runAtTestSize(&r.chosen[i], set)
 		if passed || err != nil {

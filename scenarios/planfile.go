@@ -221,6 +221,21 @@ func (p *PlanFile) Settled() (sim.Plan, error) {
 	return plan, nil
 }
 
+// Jittered returns the plan with a jitter of at least 20 %, so that its timing depends on the network seed. Jitter postpones
+// the checkers' deadlines, so the end moves with them: otherwise no liveness property could fail.
+func (p *PlanFile) Jittered() PlanFile {
+	const minJitter = 0.2
+	q := *p
+	if q.Scenario.Network.Jitter >= minJitter {
+		return q
+	}
+	q.Scenario.Network.Jitter = minJitter
+	before, _ := p.Settled() // an invalid plan keeps its end, and its run reports the error
+	after, _ := q.Settled()
+	q.Plan.End += max(0, after.End-before.End)
+	return q
+}
+
 // Liars returns the number of Byzantine hosts that take part.
 func (p *PlanFile) Liars() (n int) {
 	b, err := prepare(p.Scenario, p.Settings, &p.Plan, nil)

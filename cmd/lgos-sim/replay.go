@@ -33,6 +33,7 @@ type replayFlags struct {
 	noExcuse noExcuseFlag
 
 	ignoreRecord bool
+	luck, out    string
 }
 
 func newReplay() *cobra.Command {
@@ -46,6 +47,10 @@ With a record, replay exits 0 if the digest and the verdicts are the same, and 1
 then prints the first event that differs and the cause. If the node has changed since the record was
 written, it names the commit that reproduces the record. Without a record, it exits as run does.
 
+A plan that passes after a change may only have met other timing. --luck runs it with other network
+seeds, prints a line for each, and exits as run does for several seeds. It compares with no record.
+A network without randomness gets 20 % jitter, unless the plan has assertions.
+
 --until stops after an event and prints the state of its host. Given a time, it stops after all
 events of that time, and prints the state of --host, or of host 1. Without --until, --host replays
 one host alone, from the inputs that run --record saved. If none were saved, replay first repeats
@@ -54,6 +59,7 @@ the run to record them.
 RUN may also be the recording of a real tab or beacon, a .lgoslife file. replay then exits 0 if every
 step has its recorded digest, and 1 at the first that does not. --until also takes an input's number.`,
 		Example: `  lgos-sim replay results/runs/partition-heal-7
+  lgos-sim replay results/runs/partition-heal-7/shrunk.yaml --luck 1..20
   lgos-sim replay results/runs/partition-heal-7 --host 17
   lgos-sim replay partition-heal@7 --nodes 60 --until 36.000000000s/17/4411
   lgos-sim replay results/runs/partition-heal-7 --until 36s --host 17
@@ -68,6 +74,8 @@ step has its recorded digest, and 1 at the first that does not. --until also tak
 	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	cmd.Flags().StringArrayVar(&f.set, "set", nil, "set `KEY=VALUE` of the scenario, if RUN is NAME@SEED")
 	cmd.Flags().BoolVar(&f.ignoreRecord, "ignore-record", false, "do not compare with the record, but exit as run does; to test a fix")
+	cmd.Flags().StringVar(&f.luck, "luck", "", "run with every network seed of `SEEDS`, such as 1..20 or 1,2,3")
+	cmd.Flags().StringVar(&f.out, "out", "", "with --luck: save the plan of each run that does not pass in `FOLDER`")
 	f.against.add(cmd.Flags())
 	f.noExcuse.add(cmd.Flags())
 	return cmd
@@ -104,6 +112,10 @@ func (f *replayFlags) findHost(cmd *cobra.Command, t *target, set scenarios.Sett
 }
 
 func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
+	if f.luck != "" {
+		return f.runNetworkSeeds(cmd, arg)
+	}
+	warnOfIgnored(cmd, noEffect{f.out != "", "out", "without --luck"})
 	if isRecording(arg) {
 		return f.replayRecording(cmd, arg)
 	}
@@ -111,6 +123,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
+	mayHaveFailed := t.plan != nil && (t.record == nil || t.record.Grade().Outcome == results.Fail)
 	if f.ignoreRecord {
 		t.record = nil
 	}
@@ -147,6 +160,9 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 		again += " --ignore-record"
 	}
 	p.run(&o.Record, f.noExcuse.after(again))
+	if mayHaveFailed && o.Record.Outcome == results.Pass && dependsOnLuck(t.plan) {
+		f.suggestNetworkSeeds(p, arg)
+	}
 	if t.record == nil {
 		return p.conclude(&o.Record, t.plan != nil && t.plan.Generated())
 	}

@@ -1,0 +1,169 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/lifegraph-os/lgos-sim/internal/meter"
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// This file has replay --luck, which tells a fix from other timing.
+
+// suggestNetworkSeeds points from a plan that passes to --luck.
+func (f *replayFlags) suggestNetworkSeeds(p *printer, arg string) {
+	p.row("note    ", "if this plan failed before, other timing may hide its bug; to try other network seeds:")
+	fmt.Fprintln(p, "        "+withExec(f.noExcuse.after("lgos-sim replay "+shell.Path(arg)+" --luck 1..20")))
+}
+
+// hasRandomNetwork reports whether the network seed decides anything outside the fault windows of a plan.
+func hasRandomNetwork(p *scenarios.PlanFile) bool {
+	n := p.Scenario.Network
+	return n.Jitter > 0 || n.JitterTime > 0 || n.Loss > 0 || n.Duplicate > 0 || n.Reorder > 0
+}
+
+// needsJitter reports whether --luck adds jitter to a plan. The times and thresholds of assertions hold only for the network that
+// they were written for, so with jitter they could fail on a correct node.
+func needsJitter(p *scenarios.PlanFile) bool {
+	return !hasRandomNetwork(p) && len(p.Scenario.Assert) == 0
+}
+
+// dependsOnLuck reports whether --luck is certain to vary the timing of a plan.
+func dependsOnLuck(p *scenarios.PlanFile) bool { return hasRandomNetwork(p) || needsJitter(p) }
+
+// runNetworkSeeds runs a plan with each network seed of --luck.
+func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
+	seeds, err := listSeeds(f.luck)
+	if err != nil {
+		return fmt.Errorf("--luck %s: %w", f.luck, err)
+	}
+	if f.until != "" || cmd.Flags().Changed("host") {
+		return fmt.Errorf("--until and --host look into one run: save its plan with --luck and --out, and give them that")
+	}
+	warnOfIgnored(cmd, noEffect{true, "ignore-record", "beside --luck, which compares with no record"})
+	t, err := findRunnable(cmd, arg)
+	if err != nil {
+		return err
+	}
+	set, err := f.settings(t)
+	if err != nil {
+		return err
+	}
+	set.Stop = interrupted(cmd.Context())
+	if t.plan == nil {
+		set.Seed = t.seed
+		t.plan, err = scenarios.NewPlan(t.scenario, set)
+		if err != nil {
+			return err
+		}
+	}
+	m := meter.New(cmd.OutOrStdout(), 5*time.Second)
+	defer m.Close()
+	p := printerOf(cmd)
+	p.Writer = m
+	plan := preparedForLuck(p, *t.plan)
+	var records []*results.Record
+	for _, plan.Settings.Luck = range seeds {
+		update, end := showRun(m, fmt.Sprint("network seed ", plan.Settings.Luck))
+		set.Progress = update
+		o, err := plan.Run(set)
+		end()
+		if err != nil {
+			return err
+		}
+		record := o.Record // a copy: a pointer into the outcome would keep all of it
+		record.Strict = t.record != nil && t.record.Strict
+		records = append(records, &record)
+		err = f.reportNetworkSeed(p, &record, o.Plan)
+		if err != nil {
+			return err
+		}
+		if cmd.Context().Err() != nil || record.Problem.Hung() {
+			break
+		}
+	}
+	return f.concludeNetworkSeeds(p, records, len(seeds), plan.Generated())
+}
+
+// preparedForLuck returns a plan in which Settings.Luck decides the timing of the whole run, and says what that took.
+func preparedForLuck(p *printer, plan scenarios.PlanFile) scenarios.PlanFile {
+	if plan.LuckAt.Luck != 0 { // otherwise all runs would share one network seed from that time on
+		p.row("note    ", fmt.Sprintf("each network seed holds for the whole run, in place of the plan's luck-at from %v", plan.LuckAt.From))
+		plan.LuckAt = sim.Perturb{}
+	}
+	if needsJitter(&plan) {
+		p.row("note    ", "the plan's network has no randomness, so these runs add 20 % jitter")
+		return plan.Jittered()
+	}
+	return plan
+}
+
+// reportNetworkSeed prints the line of one run. If that did not pass, it also says why, and saves its plan in --out.
+func (f *replayFlags) reportNetworkSeed(p *printer, r *results.Record, plan []byte) error {
+	grade := r.Grade()
+	fmt.Fprintf(p, "%s network seed %-6d digest %.12s\n", p.mark(grade.Outcome, 7), r.Luck, r.Digest)
+	if grade.Outcome == results.Pass {
+		return nil
+	}
+	p.row("        ", results.Attribute(grade.Name, grade.Why))
+	if f.out == "" {
+		return nil
+	}
+	file := filepath.Join(f.out, fmt.Sprintf("luck-%d.yaml", r.Luck))
+	err := os.MkdirAll(f.out, 0o755)
+	if err == nil {
+		err = results.WriteFile(file, plan)
+	}
+	if err != nil {
+		return fmt.Errorf("--out %s: %w; choose another folder", f.out, cause(err))
+	}
+	fmt.Fprintln(p, "        replay  "+withExec("lgos-sim replay "+shell.Path(file)))
+	return nil
+}
+
+// concludeNetworkSeeds prints the summary, and returns the exit. asked is the number of seeds that were to run.
+func (f *replayFlags) concludeNetworkSeeds(p *printer, records []*results.Record, asked int, generated bool) error {
+	for _, idle := range results.ExcuseMinorities(records) {
+		if idle.Minority() {
+			p.row(excusedWord+" ", idle.String())
+		}
+	}
+	var all []results.Result
+	var failed []uint64
+	for _, r := range records {
+		result := r.Result()
+		if generated {
+			result = r.VariedResult()
+		}
+		if result.Outcome == results.Fail {
+			failed = append(failed, r.Luck)
+		}
+		all = append(all, result)
+	}
+	summary := plural(len(records), "network seed") + ": " + tally(records)
+	if len(failed) > 0 {
+		summary += "; it fails with " + seedList(failed)
+	}
+	if len(records) < asked {
+		all = append(all, results.Result{Outcome: results.Unknown})
+		summary += fmt.Sprintf("; %d not run", asked-len(records))
+	}
+	differs := func(r *results.Record) bool { return r.Digest != records[0].Digest }
+	if len(records) > 1 && !slices.ContainsFunc(records, differs) {
+		p.row("note    ", "all runs are the same, so they tell no more than one; give the scenario's network some jitter to vary them")
+	}
+	if len(failed) > 0 && f.out == "" {
+		p.row("note    ", "--out FOLDER saves the plans of the failing runs, for shrink and explain")
+	}
+	outcome := results.Decide(all...)
+	p.row(p.mark(outcome, 8), summary)
+	return exitFor(outcome, "")
+}

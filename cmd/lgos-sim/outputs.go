@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -190,4 +191,19 @@ func explainOutputs(cmd *cobra.Command, args []string) error {
 func exists(file string) bool {
 	_, err := os.Stat(file)
 	return err == nil
+}
+
+// unusedName returns the name of a YAML file, changed if that would overwrite one of the inputs or a file of the user.
+func unusedName(file string, inputs []string) string {
+	for overwritten(file, inputs) != "" || exists(file) && !derived.Unedited(file) {
+		file = strings.TrimSuffix(file, ".yaml") + "-again.yaml"
+	}
+	return file
+}
+
+func writeInto(file string, b []byte) error {
+	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+		return err
+	}
+	return results.WriteFile(file, b)
 }

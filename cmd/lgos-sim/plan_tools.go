@@ -5,16 +5,12 @@ package main
 import (
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/lifegraph-os/lgos-sim/internal/derived"
-	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -48,21 +44,6 @@ func (t *target) folder() string {
 		return t.dir
 	}
 	return t.namedFolder()
-}
-
-// unusedName returns the name of a YAML file, changed if that would overwrite one of the inputs or a file of the user.
-func unusedName(file string, inputs []string) string {
-	for overwritten(file, inputs) != "" || exists(file) && !derived.Unedited(file) {
-		file = strings.TrimSuffix(file, ".yaml") + "-again.yaml"
-	}
-	return file
-}
-
-func writeInto(file string, b []byte) error {
-	if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-		return err
-	}
-	return results.WriteFile(file, b)
 }
 
 // statusLine shows progress: on a terminal as one line that is written over, and elsewhere as a line now and then.

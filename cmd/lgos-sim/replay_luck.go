@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -57,6 +59,11 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
+	inputs := runInputs(arg, t)
+	err = f.removeSavedPlans(inputs)
+	if err != nil {
+		return err
+	}
 	set.Stop = interrupted(cmd.Context())
 	if t.plan == nil {
 		set.Seed = t.seed
@@ -82,7 +89,7 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 		record := o.Record // a copy: a pointer into the outcome would keep all of it
 		record.Strict = t.record != nil && t.record.Strict
 		records = append(records, &record)
-		err = f.reportNetworkSeed(p, &record, o.Plan)
+		err = f.reportNetworkSeed(p, &record, o.Plan, inputs)
 		if err != nil {
 			return err
 		}
@@ -91,6 +98,21 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 		}
 	}
 	return f.concludeNetworkSeeds(p, records, len(seeds), plan.Generated())
+}
+
+// removeSavedPlans removes the plans that an earlier replay saved in --out, so that they cannot pass for new failures.
+func (f *replayFlags) removeSavedPlans(inputs []string) error {
+	if f.out == "" {
+		return nil
+	}
+	entries, _ := os.ReadDir(f.out) // missing until a plan is saved
+	var errs []error
+	for _, e := range entries {
+		if saved, _ := filepath.Match("luck-*.yaml", e.Name()); saved {
+			errs = append(errs, derived.RemoveUnedited(filepath.Join(f.out, e.Name()), inputs))
+		}
+	}
+	return errors.Join(errs...)
 }
 
 // preparedForLuck returns a plan in which Settings.Luck decides the timing of the whole run, and says what that took.
@@ -107,7 +129,7 @@ func preparedForLuck(p *printer, plan scenarios.PlanFile) scenarios.PlanFile {
 }
 
 // reportNetworkSeed prints the line of one run. If that did not pass, it also says why, and saves its plan in --out.
-func (f *replayFlags) reportNetworkSeed(p *printer, r *results.Record, plan []byte) error {
+func (f *replayFlags) reportNetworkSeed(p *printer, r *results.Record, plan []byte, inputs []string) error {
 	grade := r.Grade()
 	fmt.Fprintf(p, "%s network seed %-6d digest %.12s\n", p.mark(grade.Outcome, 7), r.Luck, r.Digest)
 	if grade.Outcome == results.Pass {
@@ -117,11 +139,8 @@ func (f *replayFlags) reportNetworkSeed(p *printer, r *results.Record, plan []by
 	if f.out == "" {
 		return nil
 	}
-	file := filepath.Join(f.out, fmt.Sprintf("luck-%d.yaml", r.Luck))
-	err := os.MkdirAll(f.out, 0o755)
-	if err == nil {
-		err = results.WriteFile(file, plan)
-	}
+	file := unusedName(filepath.Join(f.out, fmt.Sprintf("luck-%d.yaml", r.Luck)), inputs)
+	err := writeInto(file, derived.WithChecksum(plan))
 	if err != nil {
 		return fmt.Errorf("--out %s: %w; choose another folder", f.out, cause(err))
 	}

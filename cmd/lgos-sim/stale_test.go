@@ -62,6 +62,7 @@ func staleCases() []staleCase {
 		{line: sweepBad, earlier: []string{sweepBad}, stay: "bad-1-0|sqlite$"}, // it resumes
 		{line: sweepBad + " --only 0", earlier: []string{sweepBad + " --only 0"}},
 		{line: shrink + " --story", earlier: []string{shrink}, files: map[string]string{"out/story.yaml": edited, "out/story-again.yaml": unedited}, stay: "story.yaml"},
+		{line: "replay good.yaml@1 --luck 1 --out out", files: map[string]string{"out/luck-1.yaml": edited, "out/luck-2.yaml": unedited}, stay: "-1"},
 		{line: explain, earlier: []string{explain}},
 		{line: "explore good.yaml@1 --tries 1 --out out", files: map[string]string{"out/explored-1.yaml": edited, "out/explored-2.yaml": unedited}, stay: "-1"},
 		{line: "trend out --out out/t.html", files: map[string]string{"out/t.html": ""}},

@@ -55,7 +55,7 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
-	set, err := f.settings(t)
+	set, err := f.settings(cmd, t)
 	if err != nil {
 		return err
 	}

@@ -69,6 +69,7 @@ the first process. This build must have saved it, with run and without --workers
 					return err
 				}
 				seed := seedFor(cmd, name, s, seed)
+				settings.Seed = seed
 				warnOfSettings(cmd, s, settings)
 				flags := []string{"run", name, "--seed", strconv.FormatUint(seed, 10), "--nodes", strconv.Itoa(nodes), "--device", device}
 				flags = slices.Concat(flags, against.args(), execArgs())

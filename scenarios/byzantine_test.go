@@ -22,7 +22,7 @@ func TestLiesAreDelivered(t *testing.T) {
 		"interceptor": "middlemen", "divider": "divided-house", "amnesiac": "forgetful-beacon", "laggard": "stale-beacon", "glutton": "quotas",
 		"rule-breaker": "rule-breakers", "copier": "copied-results", "cheater": "spot-checks", "staller": "bisection", "false-accuser": "false-evidence", "freeloader": "freeloaders",
 		"fragmenter": "fragmenters", "downgrader": "downgraders",
-		"poisoner": "poisoned-artefact", "later-release": "old-relays", "double-voter": "double-voters",
+		"poisoner": "poisoned-artefact", "later-release": "old-relays", "double-voter": "double-voters", "tamperer": "tamperers",
 	}
 	unsent := []string{"withheld", "forgotten", "twin's operation", "connection without a greeting", "wrong result", "colluded result",
 		"wrong output of a private task", "ignored job", "silence in a bisection"}

@@ -105,6 +105,7 @@ func kinds() []func() Spec {
 		func() Spec { return &Poisoner{} },
 		func() Spec { return &LaterRelease{} },
 		func() Spec { return &DoubleVoter{} },
+		func() Spec { return &Tamperer{} },
 	}
 }
 

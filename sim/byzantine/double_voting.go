@@ -3,10 +3,7 @@ package byzantine
 import (
 	"bytes"
 	"crypto/ed25519"
-	"encoding/binary"
 	"slices"
-
-	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
 	"github.com/lifegraph-os/lgos-sim/node"
@@ -39,46 +36,6 @@ func (*DoubleVoter) Seat(inner func(uint32) *node.Node, env Env) func(uint32) si
 	})
 }
 
-// votingTopic is that of the voters' direct frames, whose body is a votingMessage.
-const votingTopic = "checkpoint"
-
-type votingMessage struct {
-	Status *votingStatus `cbor:"0,keyasint,omitempty"`
-}
-
-type votingStatus struct {
-	Key     op.Key `cbor:"0,keyasint"`
-	Nonce   []byte `cbor:"1,keyasint,omitempty"`
-	ClockMS int64  `cbor:"2,keyasint"`
-	Wants   bool   `cbor:"3,keyasint"`
-	Voting  bool   `cbor:"4,keyasint"`
-	Votes   votes  `cbor:"5,keyasint"`
-}
-
-type votes struct {
-	Previous  op.CheckpointID `cbor:"0,keyasint"`
-	Height    uint64          `cbor:"1,keyasint"`
-	Round     uint64          `cbor:"2,keyasint"`
-	Proposal  []byte          `cbor:"3,keyasint,omitempty"`
-	Prevote   *prevote        `cbor:"4,keyasint,omitempty"`
-	Lock      *voteLock       `cbor:"5,keyasint,omitempty"`
-	Precommit []byte          `cbor:"6,keyasint,omitempty"`
-}
-
-type prevote struct {
-	_          struct{} `cbor:",toarray"`
-	Voter      op.Key
-	Checkpoint op.CheckpointID
-	Signature  []byte
-}
-
-type voteLock struct {
-	_        struct{} `cbor:",toarray"`
-	Round    uint64
-	Proposal []byte
-	Prevotes []prevote
-}
-
 type doubleVoter struct {
 	key    ed25519.PrivateKey
 	spaces map[op.SpaceID]*election
@@ -100,8 +57,11 @@ type election struct {
 // statusIn returns the election that a frame is about and the status in it, or nil.
 func (s *doubleVoter) statusIn(l *wrapper, frame []byte, conn step.Conn) (*election, *votingStatus) {
 	f, isDirect := l.decode(frame).(*wire.Direct)
-	var m votingMessage
-	if !isDirect || string(f.Topic) != votingTopic || cbor.Unmarshal(f.Body, &m) != nil || m.Status == nil || !m.Status.Voting {
+	if !isDirect {
+		return nil, nil
+	}
+	status := votesIn(f)
+	if status == nil {
 		return nil, nil
 	}
 	if s.spaces[f.Space] == nil {
@@ -111,7 +71,7 @@ func (s *doubleVoter) statusIn(l *wrapper, frame []byte, conn step.Conn) (*elect
 	if !slices.Contains(x.conns, conn) {
 		x.conns = append(x.conns, conn)
 	}
-	return x, m.Status
+	return x, status
 }
 
 func (s *doubleVoter) input(l *wrapper, in step.Input) step.Input {
@@ -194,20 +154,14 @@ func (s *doubleVoter) deceive(x *election, conn step.Conn, out *step.Effects) bo
 		v.Proposal = c.Append(nil)
 		rival = c.ID(x.space)
 	}
-	message := binary.BigEndian.AppendUint64(slices.Concat([]byte("lgos-prevote-1"), rival[:]), v.Round)
-	v.Prevote = &prevote{Voter: status.Key, Checkpoint: rival, Signature: ed25519.Sign(s.key, message)}
+	v.Prevote = &prevote{Voter: status.Key, Checkpoint: rival, Signature: signPrevote(s.key, rival, v.Round)}
 	v.Lock = nil
 	v.Precommit = nil
 	if peer.Previous == v.Previous && peer.Lock != nil && peer.Lock.Round == v.Round {
 		v.Lock = peer.Lock
 		v.Precommit = s.precommit(peer.Lock)
 	}
-	body, err := cbor.Marshal(votingMessage{&status})
-	if err != nil {
-		panic(err)
-	}
-	frame := wire.Append(nil, wire.V6, &wire.Direct{Space: x.space, Topic: []byte(votingTopic), Body: body})
-	noteByzantine(out, secondVote, out.Send(conn, step.Reliable, frame))
+	noteByzantine(out, secondVote, out.Send(conn, step.Reliable, votingFrame(x.space, &status)))
 	return true
 }
 

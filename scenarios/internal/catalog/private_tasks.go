@@ -18,7 +18,7 @@ func privateTaskEntries() []Entry {
 		newestOnly(bisection()), newestOnly(falseEvidence()), newestOnly(freeloaders()), newestOnly(lostGPUs()),
 		newestOnly(poisonedModels()), newestOnly(taskCrashes()), newestOnly(largeInputs()), newestOnly(workerLimits()),
 		newestOnly(mixedTasks()), newestOnly(cancelledTasks()), newestOnly(absentWorkers()), newestOnly(passingFailures()),
-		newestOnly(forgottenTasks()), newestOnly(hostileNumbers()),
+		newestOnly(forgottenTasks()), newestOnly(hostileNumbers()), newestOnly(tamperers()),
 	}
 }
 
@@ -120,6 +120,23 @@ func bisection() Scenario {
 		},
 		&workload.Tasks{Tasks: 60, Kernels: []string{gpu.Histogram}, Quorum: 1, Lease: 2 * time.Second},
 		&workload.Tasks{Tasks: 20, Size: 5000, Kernels: []string{gpu.PrefixSum}, Quorum: 1, Lease: 2 * time.Second})
+}
+
+// tamperers has Byzantine nodes in every part that signs messages: workers, a requester and a voter.
+// It covers SEC-2, SEC-3, TASK-3, I15, I23, I25.
+func tamperers() Scenario {
+	s := withFourVoters("tamperers", "Workers, a requester and a beacon alter single fields of their messages, and sign them. Tasks must get right results, and writes must become final.",
+		&Liar{Spec: &byzantine.Tamperer{}})
+	s.Nodes, s.Waive = 20, []Waiver{{Checker: "linearizability", Why: "the scenario makes no quorum read"}}
+	s = withGroups(s, Group{Name: "requesters", Count: 2, Role: "member", Device: "laptop"}, Group{Name: "workers", Count: 4, Role: "member", Device: "laptop"},
+		validatorGroup(1), byzantineWorkers("tamperers", 3, &byzantine.Tamperer{}))
+	workers, requesters := []string{"workers", "tamperers"}, []string{"requesters", "tamperers"}
+	s.Work = append(s.Work,
+		Work{Spec: &workload.Compute{Lenders: workers, Givers: requesters, Tasks: 8, Quorum: 4, Workers: 7}},
+		Work{Spec: &workload.Compute{Lenders: workers, Givers: requesters, Tasks: 8, Quorum: 4, Workers: 7, CommitReveal: true}})
+	return withTasks(s,
+		&workload.Tasks{Workers: workers, Validators: []string{"validators"}, Tasks: 60, Size: 16, Steps: 4, Verify: []string{"bisection"}, Lease: 2 * time.Second},
+		&workload.Tasks{Requesters: requesters, Tasks: 30, Verify: []string{"quorum", "validator"}, Lease: 2 * time.Second})
 }
 
 // falseEvidence has only honest workers, so any conviction is wrong.

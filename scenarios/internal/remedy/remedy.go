@@ -158,6 +158,8 @@ func strategies() []entry {
 			"give its group signaling: true, beside a group of honest signaling services"},
 		{names("laggard"), "as a beacon, on writes and quorum reads", "give its group beacon: true, place a space on it, and add a quorum workload"},
 		{names("double-voter"), "as a beacon, when checkpoints are certified", "give its group beacon: true, place a space on it, and add a finality workload"},
+		{names("tamperer"), "on its own messages about tasks, receipts and votes",
+			"name its group in the workers of a tasks workload or the lenders of a compute workload, or make it a beacon of a space in which users write"},
 		{names("poisoner"), "on launchers that fetch a release from their peers", "add a bad-hosting fault that makes the static host fail while a release is published"},
 	}
 }

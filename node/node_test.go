@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -100,7 +101,7 @@ func keyBytes(name string) []byte {
 // TestInspectChangesNothing plays each story twice: once without inspection, and once with every query made twice after
 // each move. Repeated answers must agree, and so must the behaviour of the nodes in both runs.
 func TestInspectChangesNothing(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 200, func(t *rapid.T) {
 		moves := rapid.SliceOfN(rapid.IntRange(0, 19), 1, 25).Draw(t, "moves")
 		said, sent := life(t, moves, func(*peer) {})
 		asked, asent := life(t, moves, func(p *peer) {

@@ -156,7 +156,7 @@ var testsMay = []row{
 	{"internal/jobs/agents/meaning", "its classifier is trained and measured with the real models", []string{"gpu", "internal/models", "internal/slow"}},
 	{"internal/jobs/parsers", "some tests are too slow for every commit", []string{"internal/slow"}},
 	{"internal/live", "tests compare real nodes with simulated ones", []string{"internal", "netsim", "results", "scenarios", "sim"}},
-	{"node", "its tests read views that are deeper than the CBOR library's default, and one imports a book", []string{"internal/replycbor", "internal/slow"}},
+	{"node", "its tests read views that are deeper than the CBOR library's default, one imports a book, and its property tests choose their number of cases", []string{"internal/replycbor", "internal/slow", "internal/proptest"}},
 	{"node/graph", "its state is held to the specs' fold", []string{spec}},
 	{"sim", "the codecs of node/step are tested with the same values", []string{"internal/steptest"}},
 	{"internal/wasmnode", "likewise", []string{"internal/steptest"}},

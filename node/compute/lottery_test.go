@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -31,7 +32,7 @@ func lot(devices int, made []int, consents []bool) (*journal.Log, *offers, []op.
 // TestLottery checks the fast test for one device against the rule as specified: each device's last offer in the past
 // counts, and the first k by SHA-256("lgos-lottery-1" || task || device) win.
 func TestLottery(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 120_000, func(t *rapid.T) {
 		const devices = 8
 		made := rapid.SliceOfN(rapid.IntRange(0, devices-1), 0, 20).Draw(t, "offers")
 		consents := rapid.SliceOfN(rapid.Bool(), len(made), len(made)).Draw(t, "consents")

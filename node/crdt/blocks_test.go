@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 
@@ -56,7 +57,7 @@ func TestBlocksUnderMarks(t *testing.T) {
 // TestBlocksAreTheSpecs checks that Blocks agrees with the specification on random texts and marks.
 func TestBlocksAreTheSpecs(t *testing.T) {
 	values := []any{true, nil, "x", []any{0, "heading"}, []any{1, "item"}, []any{9, ""}, []any{-1, "item"}, []any{2}}
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 90_000, func(t *rapid.T) {
 		chars := rapid.SliceOfN(rapid.SampledFrom([]rune{'a', 'é', '🙂', '\n', Separator, Separator}), 0, 24).Draw(t, "text")
 		var marks []Marked
 		var ranges []spec.Range

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"pgregory.net/rapid"
 )
@@ -68,7 +69,7 @@ func (p *pair) same(when string) {
 // TestSavedText checks that a loaded text behaves like the saved one for any history and arrival order, including late
 // and invalidated operations, Byzantine anchors, marks and older versions.
 func TestSavedText(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 4000, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		writers := make([]*writer, 1+draw(3))
 		for i := range writers {

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"pgregory.net/rapid"
 )
@@ -34,7 +35,7 @@ func (w *writer) receive(o *op.Operation, author *op.Key) {
 // anchors, invalidated operations and any arrival order. An edit against a version, on a replica that has more, must
 // equal the edit on a replica that has only that version.
 func TestText(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 1200, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		writers := make([]*writer, 2+draw(3))
 		for i := range writers {

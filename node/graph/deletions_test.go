@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -46,7 +47,7 @@ func containerHistory(draw func(n int) int) (ops []signed) {
 // TestRestorationsAndPlaceholders applies such a history in any order, while operations lose and regain their effect. The state
 // must equal the spec's.
 func TestRestorationsAndPlaceholders(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 7000, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		ops, void := containerHistory(draw), map[op.ID]bool{}
 		g := New(all)

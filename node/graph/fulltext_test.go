@@ -10,6 +10,7 @@ import (
 	gocmp "github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -54,7 +55,7 @@ func (g *Graph) dump() []string {
 // It must always equal a rebuilt index, and queries must agree with a graph that has none.
 func TestWordsEqualRebuilt(t *testing.T) {
 	found := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 4500, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		phrase := func() string {
 			words := []string{"graph", "Graph", "the", "the", "day", "Über", "über"}

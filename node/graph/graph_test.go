@@ -9,6 +9,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 	"github.com/google/go-cmp/cmp"
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -199,7 +200,7 @@ func prop(draw func(n int) int) string { return []string{"body", "body", "body",
 // random operations, which arrive in any order and with duplicates; some are invalidated on arrival, later, or
 // temporarily. The state must equal the spec's fold, both maintained incrementally and rebuilt from scratch.
 func TestConformance(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.CheckAlways(t, 2500, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		authors := make([]*author, 1+draw(4))
 		for i := range authors {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/fxamacker/cbor/v2"
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"pgregory.net/rapid"
@@ -139,7 +140,7 @@ func TestQueries(t *testing.T) {
 // TestQueriesByState checks results against a naive evaluation of the canonical state, which uses no index and scans
 // all relations at each step.
 func TestQueriesByState(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 11_000, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		a := newAuthor(1)
 		for range 4 + draw(30) {

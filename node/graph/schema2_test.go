@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/fxamacker/cbor/v2"
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"pgregory.net/rapid"
@@ -22,7 +23,7 @@ func TestLaterMutations(t *testing.T) {
 	}
 	device := ed25519.NewKeyFromSeed(make([]byte, 32))
 	store, sound := op.NewStore(1<<24), 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 24_000, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		one, two := bytes.Repeat([]byte{1}, 33), bytes.Repeat([]byte{2}, 33)
 		m := [][]any{

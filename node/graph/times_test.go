@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -41,7 +42,7 @@ func orderedBy(times Times) *Graph {
 
 // TestChangingTimes checks that the state and the indexes depend only on the last times, whenever these were given.
 func TestChangingTimes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 5000, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		a, times, void := newAuthor(1), &givenTimes{now: map[op.ID]int64{}}, map[op.ID]bool{}
 		g := orderedBy(times)

@@ -8,13 +8,15 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 	"pgregory.net/rapid"
+
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 )
 
 // TestValuesEqualRead maintains value indexes through edits of all types, invalidations and index evictions. For every
 // value ever written, the index must agree with a full scan (I8).
 func TestValuesEqualRead(t *testing.T) {
 	found := 0
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 6500, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		a := newAuthor(1)
 		g, ever := a.graph, map[string]bool{}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"pgregory.net/rapid"
@@ -110,7 +111,7 @@ func (p *promises) oldest() (o *Entry) {
 // TestPromises checks that acknowledged operations survive crashes, power loss, full disks and compaction, and that the
 // next boot knows which records are pinned and which local operations are not durable.
 func TestPromises(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	proptest.Check(t, 1200, func(rt *rapid.T) {
 		store := op.NewStore(1 << 22)
 		p := &promises{host: newHost(t, store, 100), promised: map[op.ID][]byte{}, own: map[op.ID]bool{}}
 		p.few = 2

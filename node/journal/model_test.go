@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"pgregory.net/rapid"
@@ -206,7 +207,7 @@ func (m *machine) settle(t *rapid.T) {
 // commits, disk damage and crashes. They have the same operations (all the valid ones), heads, forks and causal pasts.
 // Only equivocators are blamed, and nothing is sent before it is on disk.
 func TestMachine(t *testing.T) {
-	rapid.Check(t, func(rt *rapid.T) {
+	proptest.Check(t, 500, func(rt *rapid.T) {
 		m := newMachine(rt, t)
 		request := uint64(0)
 		some := func() *op.Operation { return pick(rt, "operation", m.all) }

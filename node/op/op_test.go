@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/fxamacker/cbor/v2"
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"pgregory.net/rapid"
 )
@@ -197,7 +198,7 @@ func canonicalMode(t *testing.T) cbor.EncMode {
 // that the reader accepts whatever the library encodes from plain data. Mutated bytes cover the unusual forms.
 func TestCanonicalAgreesWithLibrary(t *testing.T) {
 	enc := canonicalMode(t)
-	rapid.Check(t, func(rt *rapid.T) {
+	proptest.Check(t, 280_000, func(rt *rapid.T) {
 		b, err := enc.Marshal(drawValue(rt, 4))
 		if err != nil {
 			rt.Fatal(err)

@@ -11,6 +11,8 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 	"pgregory.net/rapid"
+
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 )
 
 // testTalk generates a conversation among three devices, in which each reply refers to an element of the previous one.
@@ -49,7 +51,7 @@ func TestPackGivesBackEveryByte(t *testing.T) {
 	later := mustOpen(t, NewStore(1<<20), Seal(append(more, 13, 0), body, testKey(3)))
 	h.Seq, h.Prev, h.Deps = 9, later.ID, nil
 	astray := mustOpen(t, NewStore(1<<20), Sign(h, body, testKey(3)))
-	rapid.Check(t, func(r *rapid.T) {
+	proptest.Check(t, 2800, func(r *rapid.T) {
 		// Texts that resemble the CBOR heads of ids, whole ids, and their endings.
 		pieces := []string{"X ", "X!", "X", " ", string(bytes.Repeat([]byte{'a'}, 32)), "é", ""}
 		ops := testTalk(t, rapid.IntRange(0, 12).Draw(r, "length"), func(int) (text string) {

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -140,7 +141,7 @@ func (s *swarm) reached() int {
 // TestViewsAgree checks that the protocol quiesces under any delivery order, and that views are then symmetric, within
 // their bounds and free of the node itself (I9).
 func TestViewsAgree(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 2700, func(t *rapid.T) {
 		seed, active := rapid.Uint64().Draw(t, "seed"), rapid.IntRange(3, 5).Draw(t, "active")
 		s, r := newSwarm(seed, 14-rapid.IntRange(0, 12).Draw(t, "fewer"), active), rand.New(rand.NewPCG(seed, 2))
 		for range 5 {

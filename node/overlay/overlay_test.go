@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -129,7 +130,7 @@ func TestSecondHelloChangesNothing(t *testing.T) {
 // TestUnsortedSpacesKeepTheirLinks checks that a node whose spaces are configured in unsorted order does not close
 // valid links.
 func TestUnsortedSpacesKeepTheirLinks(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 160_000, func(t *rapid.T) {
 		names := rapid.Permutation([]rune("abcdef")).Draw(t, "ours")
 		theirs := rapid.SliceOfNDistinct(rapid.SampledFrom([]rune("abcdefxyz")), 0, 9, rapid.ID[rune]).Draw(t, "theirs")
 		r := newRig(Config{Spaces: spaces(string(names)), Dials: 1, Degree: 8})
@@ -396,7 +397,7 @@ func TestBroadcast(t *testing.T) {
 
 // TestLaws applies random inputs to an overlay and checks its invariants.
 func TestLaws(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 70_000, func(t *rapid.T) {
 		const degree = 6
 		r := newRig(Config{Spaces: spaces("cab"), Contacts: contacts(9, "abc"), Dials: 2, Degree: degree})
 		t.Repeat(map[string]func(*rapid.T){

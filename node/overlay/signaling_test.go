@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -82,7 +83,7 @@ func TestAnswersAreFresh(t *testing.T) {
 // TestServiceForgets checks that, whatever clients send, a service sends nothing to a disconnected one, and keeps no
 // state about them after one lease.
 func TestServiceForgets(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 28_000, func(t *rapid.T) {
 		var s Service
 		open := map[step.Conn]bool{}
 		do := func(at time.Duration, in step.Input) {

@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -210,7 +211,7 @@ func history(t *rapid.T) *naive {
 // TestVerdictsEqualTheRule checks that roles and void operations match the specification in any order of arrival, and
 // that the reported changes are exact.
 func TestVerdictsEqualTheRule(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.CheckAlways(t, 2500, func(t *rapid.T) {
 		n := history(t)
 		for range 2 {
 			var came listed

@@ -7,6 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
+
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 )
 
 // blanks returns an empty frame of each class added in version 3.
@@ -24,7 +26,7 @@ func blanks() (all []v3Frame) {
 func TestAdded(t *testing.T) {
 	var used Holder
 	for _, blank := range blanks() {
-		rapid.Check(t, func(t *rapid.T) {
+		proptest.Check(t, 600, func(t *rapid.T) {
 			b := append([]byte{V3, v3Offset + blank.class()}, rapid.SliceOfN(rapid.ByteMax(1), 400, 400).Draw(t, "fields")...)
 			f, err := Decode(V3, b, new(Holder))
 			if err != nil {

@@ -8,6 +8,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
+
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 )
 
 func drawIDs(t *rapid.T, max int) IDs {
@@ -54,7 +56,7 @@ func drawFrame(t *rapid.T, version uint8) Frame {
 // Shorter prefixes are rejected, an older release rejects the frame, and Class needs no decoding.
 func TestRoundTrip(t *testing.T) {
 	var h Holder
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 8000, func(t *rapid.T) {
 		version := uint8(rapid.IntRange(V1, V2).Draw(t, "version"))
 		f := drawFrame(t, version)
 		b := Append([]byte("before"), version, f)[6:]

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -319,7 +320,7 @@ func TestSubscriptions(t *testing.T) {
 // TestWatchEqualsRebuilt: in whatever order operations are applied and invalidated, the incrementally maintained view
 // equals the view rendered from scratch, and is shown only when it has changed. A read in between equals it too.
 func TestWatchEqualsRebuilt(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 1500, func(t *rapid.T) {
 		r := newRoom()
 		people := []op.Key{r.person('a'), r.person('b'), r.person('c')}
 		var channels, threads, messages [][]byte

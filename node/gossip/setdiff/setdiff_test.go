@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -59,7 +60,7 @@ func decode(ours, theirs list, salt uint64) (d *Decoder, rounds int) {
 }
 
 func TestSketchIsExact(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 9000, func(t *rapid.T) {
 		size := rapid.IntRange(0, 400)
 		ours, theirs, want := sets(rapid.Uint64().Draw(t, "seed"), size.Draw(t, "both"), size.Draw(t, "here"), size.Draw(t, "there"))
 		salt := rapid.Uint64().Draw(t, "salt")
@@ -72,7 +73,7 @@ func TestSketchIsExact(t *testing.T) {
 
 // TestCachedPrefix checks that cached cells equal those of a full pass, and cost only the new operations.
 func TestCachedPrefix(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 6000, func(t *rapid.T) {
 		set, _, _ := drawSets(t)
 		part, s := rapid.Uint32Max(set.n()).Draw(t, "part"), Sketch{Salt: 7}
 		s.Cells(set, part, 0, 1)
@@ -178,7 +179,7 @@ func TestRangesAreExact(t *testing.T) {
 			fatalf("found %d, want %d, in %d ranges", len(got), len(want), asked)
 		}
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 4000, func(t *rapid.T) {
 		ours, theirs, want := drawSets(t)
 		check(t.Fatalf, ours, theirs, want)
 	})
@@ -188,7 +189,7 @@ func TestRangesAreExact(t *testing.T) {
 
 // TestRangesEnd checks that, whatever the fingerprints, fewer than 2n ranges are queried and nothing is found twice.
 func TestRangesEnd(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 5000, func(t *rapid.T) {
 		ours, _, _ := drawSets(t)
 		counts := rapid.SliceOfN(rapid.SampledFrom([]uint32{1 << 31, 17, 16, 0}), 1, 5).Draw(t, "counts")
 		found, asked := search(ours, rapid.Uint32().Draw(t, "count"), func(ranges []wire.Range) (prints []wire.Fingerprint) {

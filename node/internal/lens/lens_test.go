@@ -12,6 +12,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/lens"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -158,7 +159,7 @@ func spaces() *rapid.Generator[*space] {
 }
 
 func TestGetPut(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 45_000, func(t *rapid.T) {
 		s, prop := spaces().Draw(t, "space"), rapid.SampledFrom([]string{"text", "expiry"}).Draw(t, "prop")
 		before := s.graph(5).State()
 		if shown := s.value(5, prop); shown != nil {
@@ -171,7 +172,7 @@ func TestGetPut(t *testing.T) {
 }
 
 func TestPutGet(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 30_000, func(t *rapid.T) {
 		s, text := spaces().Draw(t, "space"), texts().Draw(t, "text")
 		s.put(t, "text", encode(text))
 		if newer, older := s.text(4), s.text(3); newer != text || older != text {
@@ -187,7 +188,7 @@ func TestPutGet(t *testing.T) {
 
 // TestOrderOfArrival applies, invalidates and revives operations in any order, and reads after each step.
 func TestOrderOfArrival(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 45_000, func(t *rapid.T) {
 		s := spaces().Draw(t, "space")
 		g, want, void := s.emptyGraph(5), s.emptyGraph(5), map[op.ID]bool{}
 		for _, o := range rapid.Permutation(s.ops).Draw(t, "order") {
@@ -216,7 +217,7 @@ func TestOrderOfArrival(t *testing.T) {
 
 // TestReleasesDifferOnlyByConcurrentEdits also covers what one Byzantine operation can do.
 func TestReleasesDifferOnlyByConcurrentEdits(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 80_000, func(t *rapid.T) {
 		s, heads := spaces().Draw(t, "space"), 0
 		for _, o := range s.ops[1:] {
 			if !slices.ContainsFunc(s.ops, func(later *op.Operation) bool { return s.past[later.ID][o.ID] }) {
@@ -285,7 +286,7 @@ func TestMergesAreBounded(t *testing.T) {
 
 // TestLongTexts changes distinct words of a text that spans several machine words of the comparison's table.
 func TestLongTexts(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 17_000, func(t *rapid.T) {
 		var base, earlier, later, want []string
 		for i, change := range rapid.SliceOfN(rapid.IntRange(0, 3), 130, 200).Draw(t, "changes") {
 			word := fmt.Sprint(i)

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/finality"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -110,7 +111,7 @@ func TestCapAndRaise(t *testing.T) {
 
 // TestUpdates checks that updated times equal fresh ones, and that Update reports every change, in any tree of checkpoints.
 func TestUpdates(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 6000, func(t *rapid.T) {
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "n") }
 		s := withVoter()
 		times, known := s.times(), map[op.ID]int64{}

@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -77,7 +78,7 @@ func TestRFC8032(t *testing.T) {
 
 // TestEnvelopes checks that an envelope opens only for its recipient, space and epoch, and only if unmodified (I22).
 func TestEnvelopes(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 4500, func(t *rapid.T) {
 		key := dataKey(rapid.SliceOfN(rapid.Byte(), 32, 32).Draw(t, "key"))
 		n, space := rapid.IntRange(1, 4).Draw(t, "members"), op.SpaceID{rapid.Byte().Draw(t, "space")}
 		s := shareOf(t, Shares(space, key, people(n), true, rand.NewChaCha8(key))[0])

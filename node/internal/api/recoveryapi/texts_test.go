@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -18,7 +19,7 @@ func TestPassagesReadAsTyped(t *testing.T) {
 		value   rune
 		deleted bool
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	proptest.Check(t, 110_000, func(t *rapid.T) {
 		const foreign = '|'
 		cells := []cell{{id: op.Anchor{Op: op.ID{0xff}}, value: foreign}}
 		anchor := func(i int) op.Anchor {

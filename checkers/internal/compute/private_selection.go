@@ -67,13 +67,12 @@ func (v *privateTasks) rosterOf(s *model.Space) *roster {
 
 // onAuthored records an operation that a host has signed.
 func (v *privateTasks) onAuthored(h sim.HostID, o *model.Operation) {
-	s := v.History.SpaceByID[decode.ToKey(o.Header.Space)]
-	if s != nil && !o.Honest && o.Kind == model.TermsKind {
-		if terms, _ := v.History.TermsOf(o); sim.HostID(terms.Addr) != h {
-			put(&v.rosterOf(s).borrowed, sim.HostID(terms.Addr), true)
-		}
+	if !o.Honest {
+		v.noteAddress(h, o)
+		return
 	}
-	if s == nil || !o.Honest {
+	s := v.History.SpaceByID[decode.ToKey(o.Header.Space)]
+	if s == nil {
 		return
 	}
 	switch o.Kind {
@@ -208,7 +207,9 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 	}) {
 		why = "its identity already had the task"
 	}
-	if v.p.eligibleWorker.Check(); why != "" {
+	if why != "" && a.peer != t.host && v.rosterOf(t.space).borrowed[a.peer] {
+		v.p.eligibleWorker.Skip(borrowedAddress)
+	} else if v.p.eligibleWorker.Check(); why != "" {
 		v.p.eligibleWorker.Fail(t.violation(a.at, a.peer).Event(e.ID()), "host %d gave task %s to host %d, although %s", t.host, t, a.peer, why)
 	}
 	if !v.History.Truth.Host(a.peer).Honest || v.History.MayHaveLostDisk(a.peer, 0) { // it may stand for several devices

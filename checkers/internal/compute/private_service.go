@@ -170,7 +170,7 @@ func (v *privateTasks) checkAnswer(e *sim.Event, h *taskHost, s *service, m *dec
 		v.p.downloadCompletes.Fail(at, "host %d declined task %s of host %d for lack of its model, although no download had failed", e.Host, t, t.host)
 	case m.Reason == "failed" && model.IsGraphKind(v.kernelInfo(s.job.name).Kind): // task-graph-answer has the reference
 	case v.rosterOf(t.space).borrowed[e.Host]:
-		p.Skip("not covered: the job may be for another device that names this address")
+		p.Skip(borrowedAddress)
 	default:
 		v.refusals = append(v.refusals, refusal{s.attempt, at, m.Reason, v.declineExcuse(e.Host, s, e.Key.At)})
 	}

@@ -33,9 +33,11 @@ var allGoals = sync.OnceValue(func() []moment { return goalsOf(NewestGenerator) 
 
 var version3Goals = sync.OnceValue(func() []moment { return goalsOf(3) })
 
+var version5Goals = sync.OnceValue(func() []moment { return goalsOf(5) })
+
 // goalsOf lists the coverage goals of a generator from version 3 on.
 func goalsOf(version int) []moment {
-	all := sometimes(append(generate.FaultsAfter(version), generate.LimitsAfter(version)...))
+	all := sometimes(slices.Concat(generate.FaultsAfter(version), generate.LimitsAfter(version), generate.StrategiesAfter(version)))
 	for _, action := range generate.Actions(version) {
 		goal := actionGoal(action)
 		if !slices.ContainsFunc(all, func(m moment) bool { return m.name == goal.name }) {
@@ -48,8 +50,10 @@ func goalsOf(version int) []moment {
 // goals lists the coverage goals that the swarm's generator can reach.
 func (w *Swarm) goals() []moment {
 	switch w.version() {
-	case 4, 5, NewestGenerator: // they have the same kinds, limits and actions
+	case NewestGenerator:
 		return allGoals()
+	case 4, 5: // they have the same kinds, limits and actions
+		return version5Goals()
 	case 3:
 		return version3Goals()
 	}
@@ -138,7 +142,7 @@ const loweredLimits = "lowered limits"
 
 // omittedKinds lists the faults and strategies that generator 1 or 2 never chooses.
 func (w *Swarm) omittedKinds() []string {
-	kinds := append(generate.FaultsAfter(2), loweredLimits, "double-voter")
+	kinds := slices.Concat(generate.FaultsAfter(2), generate.StrategiesAfter(2), []string{loweredLimits})
 	if w.generatesAll() {
 		return kinds
 	}

@@ -128,14 +128,14 @@ func tamperers() Scenario {
 	s := withFourVoters("tamperers", "Workers, a requester and a beacon alter single fields of their messages, and sign them. Tasks must get right results, and writes must become final.",
 		&Liar{Spec: &byzantine.Tamperer{}})
 	s.Nodes, s.Waive = 20, []Waiver{{Checker: "linearizability", Why: "the scenario makes no quorum read"}}
-	s = withGroups(s, Group{Name: "requesters", Count: 2, Role: "member", Device: "laptop"}, Group{Name: "workers", Count: 4, Role: "member", Device: "laptop"},
+	s = withGroups(s, Group{Name: "requesters", Count: 5, Role: "member", Device: "laptop"}, Group{Name: "workers", Count: 4, Role: "member", Device: "laptop"},
 		validatorGroup(1), byzantineWorkers("tamperers", 3, &byzantine.Tamperer{}))
 	workers, requesters := []string{"workers", "tamperers"}, []string{"requesters", "tamperers"}
 	s.Work = append(s.Work,
 		Work{Spec: &workload.Compute{Lenders: workers, Givers: requesters, Tasks: 8, Quorum: 4, Workers: 7}},
 		Work{Spec: &workload.Compute{Lenders: workers, Givers: requesters, Tasks: 8, Quorum: 4, Workers: 7, CommitReveal: true}})
 	return withTasks(s,
-		&workload.Tasks{Workers: workers, Validators: []string{"validators"}, Tasks: 60, Size: 16, Steps: 4, Verify: []string{"bisection"}, Lease: 2 * time.Second},
+		&workload.Tasks{Workers: workers, Validators: []string{"validators"}, Tasks: 160, Size: 16, Steps: 4, Verify: []string{"bisection"}, Lease: 2 * time.Second},
 		&workload.Tasks{Requesters: requesters, Tasks: 30, Verify: []string{"quorum", "validator"}, Lease: 2 * time.Second})
 }
 

@@ -50,7 +50,17 @@ func strategyKindsOf(version int) []string {
 	if version < 3 {
 		return strategyKinds()
 	}
-	return append(strategyKinds(), (&byzantine.DoubleVoter{}).Kind())
+	kinds := append(strategyKinds(), (&byzantine.DoubleVoter{}).Kind())
+	if version >= 6 {
+		kinds = append(kinds, (&byzantine.Tamperer{}).Kind())
+	}
+	return kinds
+}
+
+// StrategiesAfter lists the strategies that are newer than a version of the generator.
+func StrategiesAfter(version int) []string {
+	known := strategyKindsOf(version)
+	return slices.DeleteFunc(byzantine.Kinds(), func(kind string) bool { return slices.Contains(known, kind) })
 }
 
 // addFinality has writers ask for the reply final in half of the runs with checkpoints. Where an owner watches for a stall,

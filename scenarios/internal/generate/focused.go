@@ -90,15 +90,17 @@ func (x *focusedDraft) draw(strategy string) (s spec.Scenario, fits bool) {
 	return s, true
 }
 
-// addThemeStrategy adds a strategy, unless it has chosen to attack another application than the theme's.
+// addThemeStrategy adds a strategy, unless it has chosen to attack other messages or another application than the theme's.
 func (x *focusedDraft) addThemeStrategy(kind string) bool {
 	x.addStrategy(kind)
-	breaker, breaksRules := x.strategy.(*byzantine.RuleBreaker)
-	if !breaksRules {
-		return true
+	switch s := x.strategy.(type) {
+	case *byzantine.RuleBreaker:
+		x.Work, x.Apps = nil, nil // the theme's users work in that application
+		return slices.Contains(x.theme.apps, s.App)
+	case *byzantine.Tamperer:
+		return s.Messages == x.theme.messages
 	}
-	x.Work, x.Apps = nil, nil // the theme's users work in that application
-	return slices.Contains(x.theme.apps, breaker.App)
+	return true
 }
 
 // workOn gives the users their subjects. A repeated one gets more moves.

@@ -14,7 +14,7 @@ import (
 )
 
 func scenario(n int) scenarios.Scenario {
-	return generate.Scenario(generate.Stream{Rand: sim.Seed(1).Stream(fmt.Sprint(n))}, 5)
+	return generate.Scenario(generate.Stream{Rand: sim.Seed(1).Stream(fmt.Sprint(n))}, 6)
 }
 
 func TestEveryKindIsGenerated(t *testing.T) {

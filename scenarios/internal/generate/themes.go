@@ -20,6 +20,7 @@ type theme struct {
 	work       []string // and one of these workloads
 	faults     []string // and up to two of these
 	apps       []string // that the strategy rule-breaker may attack
+	messages   string   // that the strategy tamperer alters
 	requests   []string // that its workloads and steps make, beside those of its subjects
 }
 
@@ -34,7 +35,8 @@ func themes() []theme {
 	)
 	clocks := words("clock-skew clock-jump")
 	verification := func(name string) theme {
-		return theme{name: name, add: verifiedBy(name), strategies: words("cheater cheater cheater staller freeloader"), faults: words("tab-crash power-loss slow frozen-tab")}
+		return theme{name: name, add: verifiedBy(name), strategies: words("cheater cheater cheater tamperer tamperer staller freeloader"),
+			messages: "private-tasks", faults: words("tab-crash power-loss slow frozen-tab")}
 	}
 	application := func(name string, subjects ...string) theme {
 		return theme{name: name, add: inApplication(subjects...), strategies: words("rule-breaker"), apps: []string{name}}
@@ -85,14 +87,14 @@ func themes() []theme {
 		validator,
 		verification("bisection"),
 		{name: "jobs", add: (*focusedDraft).jobs, requests: append(workload.Analyses(), "search_index")},
-		{name: "public-tasks", add: (*focusedDraft).publicTasks, strategies: words("lying-worker colluder copier meddler")},
+		{name: "public-tasks", add: (*focusedDraft).publicTasks, strategies: words("lying-worker colluder copier meddler tamperer"), messages: "task-operations"},
 
 		// Storage.
 		{name: "disk", add: (*focusedDraft).disk, work: words("backups"), faults: words(diskFaults)},
-		{name: "beacons", add: (*focusedDraft).beacons, faults: words(diskFaults), strategies: words("amnesiac laggard"),
+		{name: "beacons", add: (*focusedDraft).beacons, faults: words(diskFaults), strategies: words("amnesiac laggard tamperer"), messages: "receipts",
 			requests: words("place_space view_quorum view_across")},
 		{name: "checkpoints", add: (*focusedDraft).checkpoints, faults: words("power-loss torn-step restored-disk stalled-disk clock-jump"),
-			strategies: words("double-voter"), requests: words("force_checkpoint upgrade_space")},
+			strategies: words("double-voter tamperer"), messages: "votes", requests: words("force_checkpoint upgrade_space")},
 
 		// Catching up, and rollouts.
 		{name: "catch-up", add: (*focusedDraft).catchUp, work: words("broadcasts"), faults: words(linkFaults + " " + tabFaults),

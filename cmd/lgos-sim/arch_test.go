@@ -149,7 +149,7 @@ func table() []row {
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
 	{"internal/sigcache", "it is tested with the same edge cases as the browser's verifier", []string{"internal/ed25519test"}},
-	{"node/crdt", "one conformance test holds every type to its spec", []string{spec}},
+	{"node/crdt", "one conformance test holds every type to its spec", []string{spec, "internal/proptest"}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
 	{"internal/models", "some tests are too slow for every commit", []string{"internal/slow"}},
 	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/slow", "internal/live/jobs"}},
@@ -157,11 +157,11 @@ var testsMay = []row{
 	{"internal/jobs/parsers", "some tests are too slow for every commit", []string{"internal/slow"}},
 	{"internal/live", "tests compare real nodes with simulated ones", []string{"internal", "netsim", "results", "scenarios", "sim"}},
 	{"node", "its tests read views that are deeper than the CBOR library's default, one imports a book, and its property tests choose their number of cases", []string{"internal/replycbor", "internal/slow", "internal/proptest"}},
-	{"node/graph", "its state is held to the specs' fold", []string{spec}},
+	{"node/graph", "its state is held to the specs' fold", []string{spec, "internal/proptest"}},
 	{"sim", "the codecs of node/step are tested with the same values", []string{"internal/steptest"}},
 	{"internal/wasmnode", "likewise", []string{"internal/steptest"}},
 	{"node/browser", "likewise, and signatures with the same edge cases as in Chromium", []string{"internal/steptest", "internal/ed25519test"}},
-	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph"}},
+	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph", "internal/proptest"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
 	{"checkers/internal/truth", "a test asks what each kind of fault leaves working", []string{"sim/fault"}},

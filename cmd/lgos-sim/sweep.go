@@ -109,7 +109,7 @@ goal that a generated sweep of 20,000 runs or more never reached (600 with --gen
 	fs.BoolVar(&f.inProcess, "in-process", false, "start no workers")
 	_ = fs.MarkHidden("in-process") // it fails only if the flag is missing
 	fs.BoolVar(&f.directed, "directed", false, "search where node/ was edited, until a run fails")
-	fs.StringVar(&f.since, "since", "HEAD", "with --directed: count the edits since the merge base with `REV`")
+	fs.StringVar(&f.since, "since", "HEAD", "with --directed: count the edits since the merge base\nwith `REV`")
 	fs.StringVar(&f.corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --directed, otherwise filled")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")

@@ -143,7 +143,7 @@ func (v *privateTasks) observeLink(e *sim.Event, ended []*model.Conn) {
 		if decode.IsTaskFrame(out.Bytes) {
 			v.onFrame(e, out.Conn, out.Bytes)
 		}
-		v.noteSentAddresses(e.Host, out.Bytes)
+		v.noteSentAddresses(e, out.Bytes)
 		v.spendCredit(e, out.Conn, v.History.Conns.Frames.WireBytes(out))
 	case sim.OnDrained:
 		v.spendCredit(e, e.Input.(*step.Drained).Conn, -step.SendCredit)

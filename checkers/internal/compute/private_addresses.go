@@ -27,13 +27,14 @@ func (v *privateTasks) noteAddress(author sim.HostID, o *model.Operation) {
 
 // noteSentAddresses looks for terms that a strategy has signed without its node. No note announces those, and the history would
 // learn them only at the next sample.
-func (v *privateTasks) noteSentAddresses(sender sim.HostID, frame []byte) {
+func (v *privateTasks) noteSentAddresses(e *sim.Event, frame []byte) {
+	sender := e.Host
 	if v.History.Truth.Host(sender).Honest || !bytes.Contains(frame, []byte(model.TermsKind)) {
 		return
 	}
 	for raw := range decode.OpsIn(frame) {
 		o := v.History.OpenOp(raw)
-		isOwn := decode.ToKey(o.Header.Identity) == v.History.Truth.Host(sender).Identity // so it begins a chain, and is not relayed
+		isOwn := decode.ToKey(o.Header.Identity) == v.History.ActorAt(sender, e.Key.At) // so it begins a chain, and is not relayed
 		if o.RefuseReason == "" && isOwn {
 			v.noteAddress(sender, o)
 		}

@@ -7,10 +7,11 @@ import (
 	"io/fs"
 )
 
-// The patterns leave out the names that Go ignores, such as an editor's lock files, which could not be embedded.
+// The patterns leave out what could not be embedded: names that Go ignores, such as an editor's lock files, and node_modules.
 //
 //go:embed go.mod internal/fold/[^._]*.go
-//go:embed node/[^._]*.go node/*/[^._]*.go node/*/*/[^._]*.go node/*/*/*/[^._]*.go
+//go:embed node/[^._]*.go node/*/[^._]*.go node/*/*/[^._]*.go
+//go:embed node/internal/*/*/[^._]*.go node/journal/*/*/[^._]*.go
 var nodeSources embed.FS
 
 // NodeSources returns at least the files from which this program's node was compiled, by their paths in the module.

@@ -1,6 +1,7 @@
 package ci
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 
@@ -57,7 +58,9 @@ func literalWords(text string, beginsLine bool) string {
 		for inCode(i + 1) {
 			i++
 		}
-		out = append(out, codeSpan(strings.Join(words[first:i+1], " ")))
+		run := strings.Join(words[first:i+1], " ")
+		code := cmp.Or(strings.TrimRight(run, ".,"), run) // the sentence's punctuation stays outside
+		out = append(out, codeSpan(code)+run[len(code):])
 	}
 	return strings.Join(out, " ")
 }

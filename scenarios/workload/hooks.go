@@ -82,8 +82,6 @@ func RunsAgents(s Spec) bool {
 		return w.Agents
 	case *Collisions:
 		return w.uses("agents")
-	case *Focus:
-		return w.may().Has(RunAgents)
 	}
 	return s.Kind() == "agents"
 }

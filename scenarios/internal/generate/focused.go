@@ -3,6 +3,7 @@ package generate
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
@@ -30,7 +31,7 @@ type focusedDraft struct {
 
 // Focused generates a run of a theme, which must be one of Themes. It also returns the names of the run's patterns.
 func Focused(d needs.Dice, themeName string) (s spec.Scenario, patterns []string) {
-	const maxDraws = 200 // of which every strategy needs but a few
+	const maxDraws = 1000 // the rarest choice of a strategy fits about one draw in ten
 	t := themeNamed(themeName)
 	drawn := drawPatterns(d)
 	for _, p := range drawn {
@@ -78,7 +79,8 @@ func (x *focusedDraft) draw(strategy string) (s spec.Scenario, fits bool) {
 	}
 	x.supplyFocus(&s)
 	x.supplyPatterns(&s)
-	x.supplyOldRoles(&s)
+	x.supplySlowLinks(&s)
+	x.supplyOldPeople(&s)
 	x.supplyFocusedLimits(&s)
 	x.supplyRetention(&s)
 	for _, finish := range x.finish {
@@ -163,6 +165,23 @@ func (x *focusedDraft) supplyFocus(s *spec.Scenario) {
 	x.focus.Groups = x.groupsOf(needs.Writers)
 	s.Work = append(s.Work, spec.Work{Spec: x.focus})
 	s.Sample = s.Duration / 2
+}
+
+// supplyOldPeople gives an old release to all people at once in half of the runs with old hosts, so that no newer host can stand in
+// for them. The other runs have any mix.
+func (x *focusedDraft) supplyOldPeople(s *spec.Scenario) {
+	if !x.Has(needs.OldRelease) || x.Has(needs.Rollout) || x.OneIn("any mix", 2) {
+		x.supplyOldRoles(s)
+		return
+	}
+	oldest := x.oldestRelease(s)
+	for i := range s.Groups {
+		g := &s.Groups[i]
+		release := max(oldest, x.releaseNeededBy(s, g))
+		if strings.HasPrefix(g.Name, needs.People) && release < x.Release {
+			x.runOldRelease(s, g, release)
+		}
+	}
 }
 
 func (x *focusedDraft) supplyFocusedLimits(s *spec.Scenario) {

@@ -26,6 +26,10 @@ func (x *draft) addSlowLinks() {
 	if x.Version < 5 || !x.OneIn("slow links", 10) {
 		return
 	}
+	x.addPhones()
+}
+
+func (x *draft) addPhones() {
 	x.try(func(x *draft) {
 		x.Require(slowLinks)
 		x.Exclude(needs.OldRelease, needs.Rollout)

@@ -48,15 +48,18 @@ func themes() []theme {
 	subscription := application("subscription")
 	subscription.add = (*focusedDraft).subscriptions
 
+	hub := application("hub")
+	hub.add = (*focusedDraft).hub
+
 	return []theme{
 		// Value types.
-		{name: "register", add: onOneOf("register", "values", "counter"), faults: clocks, strategies: words("timewarper")},
+		{name: "register", add: onOneOf("register", "values", "counter"), work: words("history"), faults: clocks, strategies: words("timewarper")},
 		{name: "set", add: onOneOf("set")},
 		{name: "map", add: onOneOf("map")},
 		{name: "list", add: onOneOf("list")},
 		{name: "tree", add: onOneOf("tree")},
 		{name: "text", add: onOneOf("text")},
-		{name: "graph", add: (*focusedDraft).graph, work: words("queries clumsy graph"), strategies: words("misfit later-release")},
+		{name: "graph", add: (*focusedDraft).graph, work: words("queries clumsy graph"), strategies: words("misfit")},
 
 		// Rights and keys, and rooms.
 		{name: "rights", add: (*focusedDraft).rights, work: words("duels membership"),
@@ -68,14 +71,14 @@ func themes() []theme {
 
 		// Applications, and files.
 		chat,
-		application("hub", "hub", "hub", "chat"),
+		hub,
 		application("goals", "goals"),
 		application("learn", "learn"),
 		application("editor", "editor"),
 		{name: "coediting", add: onOneOf("coediting")},
 		subscription,
 		application("links", "links", "links", "chat"),
-		{name: "trash", add: (*focusedDraft).trash},
+		{name: "trash", add: (*focusedDraft).trash, strategies: words("withholder")},
 		{name: "calls", add: onOneOf("calls"), faults: words("lossy reorder duplicate")},
 		{name: "agents", add: (*focusedDraft).agents, requests: words("run_agent")},
 		{name: "files", add: (*focusedDraft).files, faults: words("full-disk slow lossy tab-crash bad-disk")},
@@ -94,14 +97,16 @@ func themes() []theme {
 		{name: "beacons", add: (*focusedDraft).beacons, faults: words(diskFaults), strategies: words("amnesiac laggard tamperer"), messages: "receipts",
 			requests: words("place_space view_quorum view_across")},
 		{name: "checkpoints", add: (*focusedDraft).checkpoints, faults: words("power-loss torn-step restored-disk stalled-disk clock-jump"),
-			strategies: words("double-voter tamperer"), messages: "votes", requests: words("force_checkpoint upgrade_space")},
+			strategies: words("double-voter tamperer"), messages: "votes", requests: words("force_checkpoint")},
 
 		// Catching up, and rollouts.
-		{name: "catch-up", add: (*focusedDraft).catchUp, work: words("broadcasts"), faults: words(linkFaults + " " + tabFaults),
+		{name: "catch-up", add: (*focusedDraft).catchUp, work: words("broadcasts history"), faults: words(linkFaults + " " + tabFaults),
 			strategies: words("withholder hoarder boaster shuffler flooder censor sleeper squatter")},
 		{name: "connections", add: (*focusedDraft).connections, faults: words("nat-rebinding offline " + linkFaults + " " + tabFaults),
 			strategies: words("sybil eclipser interceptor divider downgrader fragmenter")},
 		{name: "rollout", add: (*focusedDraft).rollout, faults: words("bad-hosting bad-hosting full-disk bad-disk torn-step"), strategies: words("poisoner")},
+		{name: "releases", add: (*focusedDraft).releases, faults: words("power-loss torn-step full-disk newer-disk"),
+			strategies: words("later-release"), requests: words("upgrade_space")},
 	}
 }
 
@@ -152,6 +157,17 @@ func (x *focusedDraft) subscriptions() {
 	x.sometimes(needs.Beacons, 3)
 }
 
+func (x *focusedDraft) hub() {
+	inApplication("hub", "hub", needs.Pick(x, "activity", "chat", "chat", "goals", "editor"))(x)
+	if x.OneIn("digests of beacons", 3) {
+		x.Require(needs.Beacons)
+		x.then(func(s *spec.Scenario) {
+			beacons := groupNamed(s, needs.BeaconGroup)
+			beacons.Service, beacons.Role = true, "member"
+		})
+	}
+}
+
 func (x *focusedDraft) graph() {
 	x.workOn("relations", "relations", needs.Pick(x, "values", "register", "counter", "set", "text"))
 }
@@ -160,6 +176,7 @@ func (x *focusedDraft) graph() {
 func (x *focusedDraft) changeRights(written string) {
 	x.workOn("rights", "rights", written)
 	x.sometimes(needs.Delegation, 3)
+	x.sometimes(needs.Beacons, 5)
 	if !x.OneIn("no outsider", 3) {
 		x.Add(needs.Group{Name: "outsider", Count: 1, Parts: []needs.Part{needs.Writers}})
 	}
@@ -187,21 +204,24 @@ func (x *focusedDraft) grants() {
 
 func (x *focusedDraft) rooms() {
 	x.workOn("rooms", "rooms", "rooms")
-	if x.OneIn("changes of rights", 3) {
+	if x.OneIn("changes of rights", 2) {
 		x.workOn("rights")
 	}
+	x.sometimes(needs.Beacons, 3) // checkpoints fix who is in a room
 	x.People = 2
 }
 
 // trash has users delete, restore and erase in one application. With checkpoints, the retention may end within the run.
 func (x *focusedDraft) trash() {
-	inApplication("trash", needs.Pick(x, "application", "chat", "goals", "learn", "editor", "rooms", "files", "hub"))(x)
-	if x.OneIn("no checkpoints", 3) {
+	inApplication("trash", needs.Pick(x, "application", "chat", "goals", "learn", "editor", "coediting", "rooms", "files", "hub"))(x)
+	x.focus.Operations += 8
+	if x.strategy == nil && x.OneIn("no checkpoints", 5) {
 		return
 	}
 	x.Require(needs.Beacons)
 	x.then(func(s *spec.Scenario) {
-		s.Charters[0].Retention = needs.Pick(x, "retention", 15*time.Second, 15*time.Second, time.Minute)
+		s.Charters[0].Retention = time.Minute
+		x.supplyErasure(s)
 		if x.OneIn("tail", 2) {
 			s.Tail = erasureTail
 		}
@@ -315,8 +335,10 @@ func (x *focusedDraft) disk() {
 func (x *focusedDraft) beacons() {
 	x.Require(needs.Beacons)
 	onAnyValue(x)
-	switch use := needs.Pick(x, "use", "quorum", "quorum", "move", "across", "spares", ""); {
+	switch use := needs.Pick(x, "use", "quorum", "quorum", "move", "across", "across", "spares", "backlog", ""); {
 	case x.strategy != nil || use == "":
+	case use == "backlog":
+		x.addPhones()
 	case use == "spares":
 		x.addSetting(needs.Spares)
 	default:
@@ -324,11 +346,11 @@ func (x *focusedDraft) beacons() {
 	}
 }
 
-// checkpoints has users wait for their writes to be final, while an owner upgrades the space or an operator forces checkpoints.
+// checkpoints has users wait for their writes to be final, while rights change or an operator forces checkpoints.
 func (x *focusedDraft) checkpoints() {
 	x.Require(needs.Beacons)
 	x.workOn("messages", "messages", "finality")
-	switch use := needs.Pick(x, "use", "finality", "rights", upgradeKind, "operator"); {
+	switch use := needs.Pick(x, "use", "finality", "rights", "operator"); {
 	case x.strategy != nil:
 	case use == "rights":
 		x.workOn("rights", "rights")
@@ -351,6 +373,8 @@ func (x *focusedDraft) catchUp() {
 		absences = x.Int("absences", 6, 30)
 		x.Last(time.Duration(absences) * x.Time("interval", 3*time.Second, 7*time.Second))
 		x.focus.Operations = 3 * absences
+	} else if x.strategy == nil && x.OneIn("backlog", 4) {
+		x.addPhones()
 	}
 	x.then(func(s *spec.Scenario) {
 		if absences > 0 {
@@ -390,4 +414,17 @@ func (x *focusedDraft) rollout() {
 	x.addSetting(needs.Rollout)
 	x.Exclude(needs.OldRelease)
 	onAnyValue(x)
+}
+
+// releases has hosts of old releases work with the newest, and change to it, while an owner may upgrade the space.
+func (x *focusedDraft) releases() {
+	upgrades := x.OneIn("upgrade", 2)
+	if upgrades {
+		x.RequireWork(upgradeKind)
+		x.sometimes(needs.Beacons, 2)
+	}
+	if !upgrades || !x.OneIn("only new hosts", 3) {
+		x.addSetting(needs.OldRelease)
+	}
+	x.workOn(needs.Pick(x, "value", valueSubjects()...), needs.Pick(x, "subject", "messages", "messages", "rights", "chat", "editor", "goals"))
 }

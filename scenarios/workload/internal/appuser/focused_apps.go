@@ -67,6 +67,17 @@ func goalsActivity(f *Focused) activity {
 	return f.withExtraMove(routineActivity(goalsRoutine)(f), AssignMove)
 }
 
+// invitationsActivity leaves the invitations to the admins.
+func invitationsActivity(*Focused) activity {
+	return activity{setUp: invitationMove, move: func(s *Session) {
+		if s.Role == "owner" || s.Role == "admin" {
+			invitationMove(s)
+			return
+		}
+		accessMove(s)
+	}}
+}
+
 func coeditingActivity(f *Focused) activity {
 	u := &Coeditor{Edits: []string{"type"}}
 	for _, move := range CoeditorMoves() {
@@ -204,7 +215,13 @@ func ingestionActivity(f *Focused) activity {
 			ingestMove(s)
 			return
 		}
-		s.Find(func(document []byte) { showImage(s, document) }, "Document")
+		s.Find(func(document []byte) {
+			s.Read("view_document", Fields{"document": document}, func(v View) {
+				if len(blocksOfType(v, "image")) > 0 {
+					showImage(s, document)
+				}
+			})
+		}, "Document")
 	}}
 }
 

@@ -61,7 +61,7 @@ func byteStrings(v View, key string) (all [][]byte) {
 
 // withNotes calls then with the first n notes, or with fewer if a fault has kept some from the host. A user who has none creates one.
 func (f *Focused) withNotes(s *Session, n int, then func(notes [][]byte)) {
-	const staleOneIn = 8 // another user's note may have come before them
+	const staleOneIn = 3 // one may have been deleted, or another have come before them
 	if len(f.notes) >= n && s.Rand().IntN(staleOneIn) > 0 {
 		then(f.notes[:n])
 		return

@@ -52,7 +52,7 @@ func Subjects() []Subject {
 		{"editor", wire.V4, "editor carets", 30, routineActivity(editorRoutine)},
 		{"coediting", wire.V5, "apply_block_op suggest_block_op view_document view_documents view_deleted_blocks", 0, coeditingActivity},
 		{"subscription", wire.V4, "subscription", 40, routineActivity(subscriptionRoutine)},
-		{"invitations", wire.V5, "create_invitation use_invitation withdraw_invitation view_invitations view_members", 20, routineActivity(invitationsRoutine)},
+		{"invitations", wire.V5, "create_invitation use_invitation withdraw_invitation view_invitations view_members", 10, invitationsActivity},
 		{"links", wire.V4, "links", 40, routineActivity(linksRoutine)},
 		{"trash", wire.V6, "trash erasure", 0, trashActivity},
 		{"calls", wire.V4, callRequests, 20, callsActivity},
@@ -62,9 +62,8 @@ func Subjects() []Subject {
 		{"storage", wire.V4, "storage", 0, storageActivity},
 		{"finality", wire.V6, "view_finality view_charter view_invalidated", 100, collisionsOnly},
 
-		{"compute", wire.V4, "compute", 100, collisionsOnly},
-		{"tasks", wire.V4, "tasks", 100, collisionsOnly},
-		{"agents", wire.V4, "agents", 100, collisionsOnly},
+		{"compute", wire.V4, "compute", 10, computeActivity},
+		{"tasks", wire.V4, "tasks", 10, tasksActivity},
 	}
 }
 

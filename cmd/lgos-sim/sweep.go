@@ -65,6 +65,9 @@ With names, those scenarios run in turn with new seeds. A run that shows new beh
 later: its faults, size, workload, network or network seed are changed. If more than its seeds
 differs from the scenario, only the checkers and the assertions with invariant: true count.
 
+Generator 6 adds focused runs, which are small and keep to one theme, such as map, rooms or rollout.
+They get a third of the CPU time, or all of it with --focused or --theme.
+
 All choices follow from --seed. Replay a finding from its plan, or with sweep --only RECIPE.
 Finished runs are stored in --out/` + search.HistoryName + ` (SQLite), so repeating an interrupted command
 resumes it, unless a file has changed or it has external nodes. A run in which a checker or fault
@@ -83,10 +86,11 @@ which functions each run reaches, so that --directed --corpus can begin with the
 Neither keeps a history or uses workers.
 
 Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
-goal that a generated sweep of 20,000 runs or more never reached (600 with --generator 1).`,
+goal that a generated sweep of 20,000 broad runs never reached (600 with --generator 1).`,
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --runs 500 --nodes 60 --jobs 2
   lgos-sim sweep --for 1h --fail-fast
+  lgos-sim sweep --theme text,editor --for 2m
   lgos-sim sweep --directed --for 5m
   lgos-sim sweep --seed 1 --generator 3 --only 17+203
   lgos-sim sweep --for 8h --ahead 256 --nats tls://nats.example:4222 --creds sweep.creds

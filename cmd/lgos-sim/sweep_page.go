@@ -61,6 +61,7 @@ func (f *sweepFlags) page(s *search.SweepSummary, args []string) *triage.Page {
 	} else { // the times are those of the last session only
 		note("resumed", fmt.Sprintf("%d of the runs were already finished", s.Resumed))
 	}
+	page.Notes = append(page.Notes, kindsOfRuns(s)...)
 	if s.LeftOut.Runs > 0 {
 		note("varied", s.LeftOut.String())
 	}

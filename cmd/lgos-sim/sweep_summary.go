@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -51,8 +52,10 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	}
 	f.printBases(p, &s, args)
 	p.row(p.mark(worst, 8), fmt.Sprintf("%s runs: %s", results.Integer(uint64(s.Runs)), s.TallyText()))
-	printKinds(p, &s)
-	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus, s.Mutants, s.Repeated))
+	for _, kind := range kindsOfRuns(&s) {
+		p.row(fmt.Sprintf("%-8s", kind.Label), kind.Text)
+	}
+	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus+s.Focused.Novel, s.Mutants, s.Repeated))
 	if len(args) == 0 {
 		text := fmt.Sprintf("%d of %d coverage goals were reached", seen, len(s.Moments))
 		switch {
@@ -91,17 +94,16 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	return exitFor(worst, "interrupted: repeat the command to resume")
 }
 
-// printKinds counts the focused runs and the others apart, if a sweep has both.
-func printKinds(p *printer, s *search.SweepSummary) {
+// kindsOfRuns counts the focused runs and the broad ones apart, if a sweep has both.
+func kindsOfRuns(s *search.SweepSummary) []triage.Fact {
 	if s.Focused.Runs == 0 || s.Broad.Runs == 0 {
-		return
+		return nil
 	}
-	row := func(name string, t *search.RunTally) {
-		share := 100 * t.Took.Seconds() / (s.Focused.Took + s.Broad.Took).Seconds()
-		p.row(name, fmt.Sprintf("%s: %s; %.0f %% of the runs' CPU time", plural(t.Runs, "run"), t.TallyText(), share))
+	text := func(t *search.RunTally) string {
+		share := 100 * t.Took.Seconds() / max(s.Focused.Took+s.Broad.Took, 1).Seconds()
+		return fmt.Sprintf("%s: %s; %.0f %% of the runs' CPU time", plural(t.Runs, "run"), t.TallyText(), share)
 	}
-	row("focused ", &s.Focused)
-	row("broad   ", &s.Broad)
+	return []triage.Fact{{Label: "focused", Text: text(&s.Focused)}, {Label: "broad", Text: text(&s.Broad)}}
 }
 
 // printPageName says where the page is, if it was written.

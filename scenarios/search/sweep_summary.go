@@ -112,6 +112,7 @@ type SweepSummary struct {
 type RunTally struct {
 	Runs  int
 	Tally map[results.Outcome]int
+	Novel int           // runs that showed a new feature
 	Took  time.Duration // the sum of SweepRun.Took
 }
 
@@ -122,6 +123,9 @@ func (t *RunTally) add(r *SweepRun) {
 	t.Runs++
 	t.Tally[r.Outcome]++
 	t.Took += r.Took
+	if r.Fresh > 0 {
+		t.Novel++
+	}
 }
 
 // TallyText formats the outcome counts, best first.

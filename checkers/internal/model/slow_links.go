@@ -100,12 +100,23 @@ func (s *Stalls) HasDistantPeer(h sim.HostID) bool {
 	return slices.ContainsFunc(s.Peers(h), func(peer sim.HostID) bool { return s.truth.Net.Latency-s.marginOf(h, peer) > distant })
 }
 
+// noteDrops records that a host has begun to drop requests for receipts, at a limit that the scenario has lowered. Its note comes
+// only once, so any later request may go unanswered too.
+func (s *Stalls) noteDrops(e *sim.Event, n *step.Note) {
+	if _, known := s.dropsFrom[e.Host]; !known && n.Kind == step.NoteLimit && n.Text == "replica.debts" {
+		s.dropsFrom[e.Host] = e.Key.At
+	}
+}
+
 // SeemedSlow reports whether a host's links stalled in a period as a slow link does: one of them for long, or several. A node sees
-// only late answers, so it cannot tell retransmissions or a throttled peer from a queue.
+// only late answers, so it cannot tell retransmissions, a throttled peer or one that drops its requests from a queue.
 func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
 	const longStall = 500 * time.Millisecond
 	stalledLinks := 0
 	for _, peer := range s.Peers(h) {
+		if since, drops := s.dropsFrom[peer]; drops && since <= to {
+			return true
+		}
 		longest := s.longestStall(h, peer, from, to)
 		if longest > 0 {
 			stalledLinks++

@@ -24,6 +24,7 @@ type Stalls struct {
 	flows     []map[sim.HostID]*flow // by host, then by peer
 	uplinks   []slowLink             // by host
 	downlinks []slowLink
+	dropsFrom map[sim.HostID]time.Duration // when a host first dropped a request for a receipt
 	last      eventKey
 	sent      uint64 // reliable messages between honest hosts
 }
@@ -62,6 +63,7 @@ func fingerprintOf(e *sim.Event, message []byte) fingerprint {
 
 func newStalls(t *truth.Truth, conns *Connections) *Stalls {
 	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, conns: conns}
+	s.dropsFrom = map[sim.HostID]time.Duration{}
 	s.uplinks = make([]slowLink, len(t.Hosts)+1)
 	s.downlinks = make([]slowLink, len(t.Hosts)+1)
 	for range len(t.Hosts) + 1 {
@@ -72,6 +74,9 @@ func newStalls(t *truth.Truth, conns *Connections) *Stalls {
 
 // Observe records an event, unless another checker has already passed it. It must see fragments as they are sent.
 func (s *Stalls) Observe(e *sim.Event) {
+	if e.Kind == sim.OnNote {
+		s.noteDrops(e, e.Effect.(*step.Note))
+	}
 	if e.Kind&StallEvents == 0 || s.last == keyOf(e) {
 		return
 	}

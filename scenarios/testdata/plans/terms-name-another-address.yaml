@@ -89,4 +89,3 @@ plan: |
   end 1m24.27s
   script 3 tasks identity=b3038ff590737cefa304ad09b7da16b2d5d7e687b39581c49bc466e191e43f91 space=464ef37df042cb0378687edda4e90b26c44579209a4331c27152f188742e95e8 role=worker times=1.154s
   script 14 tasks identity=9cef3fba12ec2fa3f0d8e2999dbf3f6cc4373b1a6ac10aa6f98d83c408fde188 space=464ef37df042cb0378687edda4e90b26c44579209a4331c27152f188742e95e8 role=requester seed=5b35a6e2406592d4 kernels=pagerank.step size=16 verify=bisection steps=4 deadline=60000 lease=2000 times=2s
-# lgos-sim may replace this file unless you edit or rename it. Checksum: c75d927e6c53

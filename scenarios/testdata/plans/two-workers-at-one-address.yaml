@@ -88,4 +88,3 @@ plan: |
   script 6 tasks identity=f6cffe17250111cc93341e88dcdffd470ee45d2a17baf2f977db74a571a3dbda space=7dcce8a6a4d5de4869413c0c412f62c30750a772eefbc569a868e7a4b697aa06 role=worker times=1.406s
   script 7 tasks identity=e03a191d5845c9724a1daf30a998d38de472446a173d568efa35b9a82a089302 space=7dcce8a6a4d5de4869413c0c412f62c30750a772eefbc569a868e7a4b697aa06 role=worker times=1.738s
   script 20 tasks identity=77953085086fc1299566513912fdd056f6b95e52a27c06bd87c8f63bfdd23fdd space=7dcce8a6a4d5de4869413c0c412f62c30750a772eefbc569a868e7a4b697aa06 role=requester seed=d6d5e235038996f1 kernels=pagerank.step size=16 verify=bisection steps=4 deadline=60000 lease=2000 times="2s 2s 2s"
-# lgos-sim may replace this file unless you edit or rename it. Checksum: 56d32bc2daa2

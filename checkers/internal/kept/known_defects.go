@@ -44,6 +44,9 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 	if wasFinalForOtherUser && isLost(t.Write) {
 		return truth.GapIn(a.history.Truth.Host(t.Host), t.Life, truth.FinalWithoutKey)
 	}
+	if known := a.defectOfRivals(t); known != nil {
+		return known
+	}
 	return a.defectOfTrash(t, fate, h)
 }
 
@@ -73,6 +76,15 @@ func (a *audit) defectOfClocks(fate *prose.Fate) *truth.KnownGap {
 		return nil
 	}
 	return a.space.ClockDefect()
+}
+
+// defectOfRivals returns the defect by which a token's author may have written it to settings or a profile that were then displaced, or nil.
+func (a *audit) defectOfRivals(t *prose.Token) *truth.KnownGap {
+	isUpdatedInPlace := t.Kind.Name == "settings" || t.Kind.Name == "profile"
+	if !isUpdatedInPlace || !a.space.HasCheckpoints() || !a.history.Truth.HasClockFaults() {
+		return nil
+	}
+	return truth.GapIn(a.history.Truth.Host(t.Host), t.Life, truth.WritesToDisplacedRival)
 }
 
 // defectOfTrash returns the defect of a released build that explains why a host does not show a token that was in the trash, or nil.

@@ -6,6 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 const (
 	NotifiesOfReadMessages Gap = "notifies-of-read-messages"
 	OmitsCreators          Gap = "omits-creators"
+	WritesToDisplacedRival Gap = "writes-to-displaced-rival"
 )
 
 func viewDefects() (rows []KnownGap) {
@@ -18,6 +19,14 @@ func viewDefects() (rows []KnownGap) {
 			Gap: OmitsCreators, Build: build, FixedIn: released.V06,
 			What:    "does not show who created a task, goal, milestone, event or resource",
 			Instead: "Its views of Goals have all other fields.",
+		})
+	}
+	for _, build := range []string{released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: WritesToDisplacedRival, Build: build, FixedIn: "after " + released.V06,
+			What:       "writes to settings or a profile that a fast clock has made the newest, and that a checkpoint then displaces",
+			Properties: []string{"kept/final-text-shown", "kept/durable-text-recoverable"},
+			Instead:    "It shows the newest.",
 		})
 	}
 	return rows

@@ -27,11 +27,8 @@ func profiles(s *kit.Space) map[op.Key]op.Element {
 }
 
 func setProfile(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	profile, found := profiles(s)[s.Me]
-	if !found {
-		profile = d.Create(profileType)
-	}
-	d.SetGiven(profile, a, "name", "about")
+	own := slices.DeleteFunc(s.All(profileType), func(e op.Element) bool { return s.Creator(e) != s.Me })
+	setOnNewest(s, d, profileType, s.ByTime(own), a, "name", "about")
 	return nil
 }
 

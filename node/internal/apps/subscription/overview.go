@@ -23,11 +23,7 @@ func settings(s *kit.Space) (op.Element, bool) {
 }
 
 func configureSpace(s *kit.Space, a kit.Args, d *kit.Draft) error {
-	space, found := settings(s)
-	if !found {
-		space = d.Create(spaceType)
-	}
-	d.SetGiven(space, a, "title", "description")
+	setOnNewest(s, d, spaceType, s.ByTime(s.All(spaceType)), a, "title", "description")
 	return nil
 }
 

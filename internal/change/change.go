@@ -17,21 +17,35 @@ type Change struct {
 	Blocks []Block // the index is the number of the block's probe
 	Lines  []Line  // sorted by file and number
 
+	Expressions []Expression // sorted by file and line; see ProbeExpressions
+
 	// Unaimed describes the edits that have no block, each as a file with a remark.
 	Unaimed []string
 
 	Before, After Sources
 
-	files []*file
+	files        []*file
+	changesNames bool                   // it has an edit outside any function
+	wrappers     map[string][]insertion // the probes of the expressions, by file
 }
 
 // Block is a place in the code that gets a probe.
 type Block struct {
 	Function string // the declaration around it, as in "node/crdt.Text.Save"
+	Kind     Kind
 
-	file *file
+	file *file // nil unless its kind is Reach
 	site site
 }
+
+// Kind says when the probe of a block fires.
+type Kind uint8
+
+const (
+	Reach      Kind = iota // a statement runs
+	Outcome                // a condition has one of its values
+	Difference             // an expression has another value than its old version
+)
 
 // Line is a changed line. It has run if any of its blocks has.
 type Line struct {
@@ -65,6 +79,7 @@ func Between(before, after Sources) (*Change, error) {
 			f.compare(d)
 		}
 	}
+	c.changesNames = len(f.names) > 0
 	f.followNames()
 	f.findUnused()
 	f.findUnaimed(edited)

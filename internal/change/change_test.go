@@ -3,10 +3,6 @@ package change
 import (
 	"errors"
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"go/types"
 	"maps"
 	"os"
 	"os/exec"
@@ -68,7 +64,7 @@ func f() int {
 
 func sampleNode() Sources { return Sources{"node/a/a.go": []byte(sample), "node/b/b.go": []byte(user)} }
 
-var probeText = regexp.MustCompile(`lgosProbe\.(?:Blocks\[\d+\] = 1;|Condition\(\d+\) == 0 && )`)
+var probeText = regexp.MustCompile(`lgosProbe\.Reach\(\d+\)(?:;| == 0 && )`)
 
 // probedLines returns the lines of an overlay that have probes, with a dot for each.
 func probedLines(overlay Sources) (lines []string) {
@@ -180,31 +176,14 @@ func TestMoveIsNoChange(t *testing.T) {
 	}
 }
 
-// stubImporter knows only the package probe.
-type stubImporter struct{ t *testing.T }
-
-func (s stubImporter) Import(string) (*types.Package, error) {
-	text, err := os.ReadFile("probe/probe.go")
-	if err != nil {
-		return nil, err
-	}
-	return typeCheck(s.t, text)
-}
-
-func typeCheck(t *testing.T, text []byte) (*types.Package, error) {
-	set := token.NewFileSet()
-	tree, err := parser.ParseFile(set, "", text, 0)
-	if err != nil {
-		return nil, err
-	}
-	config := types.Config{Importer: stubImporter{t}}
-	return config.Check(tree.Name.Name, set, []*ast.File{tree}, nil)
-}
-
 // TestOverlaysCompile probes every line of a file, and then every function.
 func TestOverlaysCompile(t *testing.T) {
 	node := Sources{"node/a/a.go": []byte(sample)}
+	checker := NewChecker(node, goHere)
 	c, err := Between(nil, node)
+	if err == nil {
+		err = c.ProbeExpressions(checker)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -214,7 +193,7 @@ func TestOverlaysCompile(t *testing.T) {
 	}
 	for _, overlay := range []Sources{c.Overlay(), functions} {
 		text := overlay["node/a/a.go"]
-		_, err := typeCheck(t, text)
+		_, err := checker.versionWith(overlay, nil).load("node/a")
 		if err != nil || strings.Count(string(text), "\n") != strings.Count(sample, "\n") {
 			t.Errorf("%v\n%s", err, text)
 		}

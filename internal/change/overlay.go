@@ -4,31 +4,54 @@ import (
 	"cmp"
 	"fmt"
 	"go/ast"
-	"go/token"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/change/probe"
 )
 
 // ProbeImport follows the package's name in each file that has probes.
-const ProbeImport = `; import lgosProbe "` + Module + `/internal/change/probe"`
+const ProbeImport = `; import lgosProbe "` + probePackage + `"`
 
-// insertion is text that goes before a position.
+// insertion is text that goes before an offset.
 type insertion struct {
-	at   token.Pos
+	at   int
 	text string
+
+	// At one offset, insertions are in the order of their ranks. Then the other ends of wrappers decide, so that those nest.
+	rank     rank
+	otherEnd int
+
+	placed *span // if not nil, it gets the text's place in the result
 }
+
+type rank int
+
+const (
+	closesWrapper rank = iota
+	standsAlone
+	opens
+)
 
 // Overlay returns the files that have changed blocks, with a probe in each that sets its flag in probe.Blocks. Every line keeps
 // its number, so a panic reads the same.
 func (c *Change) Overlay() Sources {
 	insertions := map[*file][]insertion{}
 	for i, b := range c.Blocks {
-		list := []insertion{{b.site.insert, fmt.Sprintf("lgosProbe.Blocks[%d] = 1;", i)}}
+		if b.file == nil {
+			continue
+		}
+		at := b.file.positions.Offset(b.site.insert)
+		list := []insertion{{at: at, text: fmt.Sprintf("lgosProbe.Reach(%d);", i), rank: standsAlone}}
 		if b.site.conditionEnd.IsValid() {
-			list = []insertion{{b.site.insert, fmt.Sprintf("lgosProbe.Condition(%d) == 0 && (", i)}, {b.site.conditionEnd, ")"}}
+			end := b.file.positions.Offset(b.site.conditionEnd)
+			list = form{from: at, to: end, opening: "lgosProbe.Reach(" + blockMark + ") == 0 && (", closing: ")"}.insertions(i)
 		}
 		insertions[b.file] = append(insertions[b.file], list...)
+	}
+	for _, f := range c.files {
+		if list := c.wrappers[f.name]; len(list) > 0 {
+			insertions[f] = append(insertions[f], list...)
+		}
 	}
 	return insertAll(insertions)
 }
@@ -51,7 +74,8 @@ func FunctionOverlay(node Sources) (overlay Sources, names []string, err error) 
 			if !ok || function.Body == nil || f.folder() == vocabulary {
 				continue
 			}
-			insertions[f] = append(insertions[f], insertion{function.Body.Lbrace + 1, fmt.Sprintf("lgosProbe.Functions[%d] = 1;", len(names))})
+			text := fmt.Sprintf("lgosProbe.Functions[%d] = 1;", len(names))
+			insertions[f] = append(insertions[f], insertion{at: f.positions.Offset(function.Body.Lbrace) + 1, text: text})
 			names = append(names, d.name)
 		}
 	}
@@ -64,17 +88,23 @@ func FunctionOverlay(node Sources) (overlay Sources, names []string, err error) 
 func insertAll(insertions map[*file][]insertion) Sources {
 	overlay := Sources{}
 	for f, list := range insertions {
-		list = append(list, insertion{f.tree.Name.End(), ProbeImport})
-		slices.SortStableFunc(list, func(a, b insertion) int { return cmp.Compare(a.at, b.at) })
-		var text []byte
-		done := 0
-		for _, x := range list {
-			offset := f.positions.Offset(x.at)
-			text = append(text, f.text[done:offset]...)
-			text = append(text, x.text...)
-			done = offset
-		}
-		overlay[f.name] = append(text, f.text[done:]...)
+		overlay[f.name] = f.with(list)
 	}
 	return overlay
+}
+
+// with returns the text of a file with some probes, and their import.
+func (f *file) with(list []insertion) (text []byte) {
+	list = append(slices.Clone(list), insertion{at: f.positions.Offset(f.tree.Name.End()), text: ProbeImport})
+	slices.SortStableFunc(list, func(a, b insertion) int { return cmp.Or(a.at-b.at, int(a.rank-b.rank), b.otherEnd-a.otherEnd) })
+	done := 0
+	for _, x := range list {
+		text = append(text, f.text[done:x.at]...)
+		if x.placed != nil {
+			*x.placed = span{len(text), len(text) + len(x.text)}
+		}
+		text = append(text, x.text...)
+		done = x.at
+	}
+	return append(text, f.text[done:]...)
 }

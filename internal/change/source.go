@@ -36,8 +36,9 @@ func (d *declaration) shortName() string { return strings.TrimPrefix(d.name, d.f
 
 func importPath(spec *ast.ImportSpec) string { return strings.Trim(spec.Path.Value, "\"`") }
 
-func parse(name string, text []byte) (*file, error) {
-	set := token.NewFileSet()
+func parse(name string, text []byte) (*file, error) { return parseIn(token.NewFileSet(), name, text) }
+
+func parseIn(set *token.FileSet, name string, text []byte) (*file, error) {
 	tree, err := parser.ParseFile(set, name, text, parser.SkipObjectResolution)
 	if err != nil {
 		return nil, err

@@ -194,6 +194,11 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	f.Line = func(seed uint64, r search.Recipe) string {
 		return "lgos-sim " + shell.Join(f.sweep(seed).replayArgs(swept, r))
 	}
+	f.DirectedLine = func(run *search.DirectedRun) string {
+		sweep := f.sweep(run.SweepSeed)
+		sweep.generator = run.Generator
+		return "lgos-sim " + shell.Join(sweep.replayArgs(nil, run.Recipe))
+	}
 	f.Phase = func(r *ci.Report, what string) {
 		if what == "sweep" && f.Own && len(r.SweepArgs) < len(f.Scenarios) {
 			swept = r.SweepArgs // a folder would stand for more

@@ -79,8 +79,9 @@ func requireMatches(t *testing.T, text string, patterns ...string) {
 func checkDirectedPage(t *testing.T, dir string) {
 	t.Helper()
 	page := filepath.Join(dir, results.ReportName)
-	pagetest.WantTexts(t, page, "#diff summary", "node/replica/replica.go 2 of 3 lines ran")
+	wantAll(t, strings.Join(pagetest.Texts(t, page, "#diff summary"), "\n"), "node/replica/replica.go 2 of 3 lines ran")
 	pagetest.WantTexts(t, page, ".unreached .code", `panic("unreachable")`)
+	wantAll(t, strings.Join(pagetest.Texts(t, page, "#untested tr"), "\n"), "r.cfg.Receipts < -5 was never true")
 	wantAll(t, strings.Join(pagetest.Texts(t, page, ".story"), ""), "fails durability/receipt-quorum: ")
 }
 
@@ -102,7 +103,8 @@ func TestDirectedSearch(t *testing.T) {
 	swept := t.TempDir()
 	got := c.run(exitFail, binary, "sweep", "--directed", "--seeds", "20", "-j", "1", "--out", swept)
 	checkDirectedPage(t, swept)
-	requireMatches(t, got, `^ +durability/receipt-quorum: `, `^lines   2 of 3 changed lines`, unreached, `^fail .* 1 fail`)
+	const neverTrue = "^gap     node/replica/replica.go:\\d+: `r.cfg.Receipts < -5` was never true$"
+	requireMatches(t, got, `^ +durability/receipt-quorum: `, neverTrue, `[1-9] made a\s+difference\s+there`, `^lines   2 of 3 changed lines`, unreached, `^fail .* 1 fail`)
 	plan := regexp.MustCompile(`replay  lgos-sim replay (.*)`).FindStringSubmatch(got)[1]
 	requireMatches(t, c.run(exitPass, binary, "replay", plan), `^same    digest and verdicts as recorded`)
 

@@ -80,10 +80,10 @@ an external server, which lgos-sim worker can join from any number of machines. 
 results do not depend on the number of workers.
 
 With --directed, the sweep tests your uncommitted edit of node/. It builds the working folder with
-probes in the changed code, varies the generated runs that reach them, stops at the first failure,
-and lists the changed lines that never ran. It exits 2 if none ran. With --corpus alone, it records
-which functions each run reaches, so that --directed --corpus can begin with the right runs.
-Neither keeps a history or uses workers.
+probes in the changed code, and favours the kinds of runs in which that differs from the old code.
+It stops at the first failure, and lists the changed lines and conditions that it left untested. It
+exits 2 if no changed line ran. With --corpus alone, it records which functions each run reaches, so
+that --directed --corpus can begin with the right runs. Neither keeps a history or uses workers.
 
 Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
 goal that a generated sweep of 20,000 broad runs never reached (600 with --generator 1).`,
@@ -99,13 +99,13 @@ goal that a generated sweep of 20,000 broad runs never reached (600 with --gener
 	}
 	fs := cmd.Flags()
 	fs.Uint64Var(&f.seed, "seed", 1, "seed of all random choices")
-	fs.IntVar(&f.runs, "seeds", 0, "total number of runs (default: 200, or no limit with --for)")
+	fs.IntVar(&f.runs, "seeds", 0, "total number of runs (default: 200, 1500 with --directed,\nor no limit with --for)")
 	fs.DurationVar(&f.span, "for", 0, "start no new run after this much real time")
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
-	fs.IntVar(&f.generator, "generator", 0, fmt.Sprintf("`VERSION` of the generator (default: %d, or 1 with --only)", search.DefaultGenerator))
+	fs.IntVar(&f.generator, "generator", 0, fmt.Sprintf("`VERSION` of the generator (default: %d,\nthe newest with --directed, or 1 with --only)", search.DefaultGenerator))
 	fs.BoolVar(&f.focused, "focused", false, "make only focused runs, of all themes in turn")
 	fs.StringSliceVar(&f.themes, "theme", nil, "make only focused runs of this `THEME`, or of several")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
@@ -127,7 +127,7 @@ goal that a generated sweep of 20,000 broad runs never reached (600 with --gener
 	fs.StringVar(&f.link.URL, "nats", "", "use the workers of the NATS server at `URL`")
 	natsFlags(fs, &f.link)
 	fs.IntVar(&f.replicas, "replicas", 1, "number of NATS servers that store each message")
-	fs.IntVar(&f.ahead, "ahead", 0, "maximum runs in flight; affects what is generated\n(default 32, or 8 with --directed or --corpus)")
+	fs.IntVar(&f.ahead, "ahead", 0, "maximum runs in flight; affects what is generated\n(default 32, or 8 where probes have no focused runs)")
 	fs.BoolVar(&f.history, "history", false, "print this commit's sweeps stored in --out")
 	return withInterruptCode(cmd)
 }
@@ -230,7 +230,7 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	only, _ := search.ParseRecipe(f.only) // runOnly reports a malformed one
 	switch {
 	case f.generator != 0 || len(args) > 0:
-	case len(themes) > 0 || only.Theme() != "":
+	case len(themes) > 0 || only.Theme() != "" || f.directed:
 		f.generator = search.NewestGenerator
 	case f.only == "": // the recipes that releases have printed name no generator
 		f.generator = search.DefaultGenerator
@@ -238,6 +238,9 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	o = search.SweepOptions{Fresh: f.fresh, Runs: f.runs, For: f.span, Jobs: f.jobs, Ahead: f.ahead, Out: f.out, Repeat: f.repeat}
 	if o.Runs == 0 && o.For == 0 {
 		o.Runs = 200
+		if f.directed && f.generator == search.NewestGenerator && f.nodes == 0 { // most of its runs are focused, and take a tenth of the time
+			o.Runs = 1500
+		}
 	}
 	o.Limits.MaxMem, err = parseMaxMem(f.maxMem)
 	if err != nil {

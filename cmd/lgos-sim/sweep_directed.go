@@ -18,7 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
-// unreachedShown is the most places of unreached lines that a directed sweep prints.
+// unreachedShown is the most places of unreached lines, and the most untested expressions, that a directed sweep prints.
 const unreachedShown = 50
 
 // probes reports whether the sweep runs in a build with probes, instead of in workers.
@@ -33,6 +33,8 @@ func (f *sweepFlags) checkProbed(cmd *cobra.Command, args []string) error {
 		return nil
 	case f.since == "":
 		return errors.New("--since is empty: give a git revision")
+	case !f.directed && (f.focused || len(f.themes) > 0):
+		return errors.New("a corpus has no focused runs: remove --focused and --theme")
 	case len(args) > 0:
 		return errors.New("--directed and --corpus use generated runs: remove the names")
 	}
@@ -149,6 +151,12 @@ func (f *sweepFlags) printProbed(p *printer, s *search.DirectedSummary, outcome 
 	}
 	for _, place := range s.UnreachedText(unreachedShown) {
 		fmt.Fprintln(p, "not run "+place)
+	}
+	for _, gap := range s.UntestedText(unreachedShown) {
+		p.row("gap     ", gap)
+	}
+	if shares := s.SharesText(); shares != "" {
+		p.row("effort  ", shares)
 	}
 	p.row(p.mark(outcome, 8), s.RunsText())
 	p.row("cost    ", fmt.Sprintf("%s, %s of CPU, without the build", results.Span(results.Seconds(s.Wall)), results.Span(results.Seconds(s.CPU))))

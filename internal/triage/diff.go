@@ -30,6 +30,23 @@ func FilesOf(s *search.DirectedSummary) (files []File) {
 	return files
 }
 
+// add merges what another shard's runs have shown of the same file.
+func (f *File) add(other File) {
+	f.Unreached = intersection(f.Unreached, other.Unreached)
+	f.Expressions = slices.Clone(f.Expressions)
+	for i := range min(len(f.Expressions), len(other.Expressions)) {
+		f.Expressions[i].Merge(other.Expressions[i])
+	}
+}
+
+// untested returns the changed expressions of which the runs have left something untested.
+func untested(files []File) (list []search.Untested) {
+	for _, f := range files {
+		list = append(list, search.UntestedIn(f.ChangedFile, func(line int) bool { return slices.Contains(f.Unreached, line) })...)
+	}
+	return list
+}
+
 // Ran returns how many of the file's changed lines a run has executed.
 func (f *File) Ran() int { return len(f.Lines) - len(f.Unreached) }
 
@@ -66,7 +83,9 @@ type fileDiff struct {
 // diffs returns the files that have unreached lines, and then the others.
 func diffs(files []File) (list []fileDiff) {
 	for i := range files {
-		list = append(list, fileDiff{File: &files[i]})
+		if len(files[i].Lines) > 0 { // or else it only uses a changed constant
+			list = append(list, fileDiff{File: &files[i]})
+		}
 	}
 	slices.SortFunc(list, func(a, b fileDiff) int {
 		return cmp.Or(min(len(b.Unreached), 1)-min(len(a.Unreached), 1), cmp.Compare(a.Name, b.Name))

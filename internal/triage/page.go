@@ -92,8 +92,7 @@ func (p *Page) Add(shard string, part *Page) {
 		p.AddFinding(f)
 	}
 	for _, f := range part.Files {
-		sum := entry(&p.Files, f, func(other File) bool { return other.Name == f.Name })
-		sum.Unreached = intersection(sum.Unreached, f.Unreached)
+		entry(&p.Files, f, func(other File) bool { return other.Name == f.Name }).add(f)
 	}
 	p.Costs.Summaries = append(p.Costs.Summaries, qualified(part.Costs.Summaries)...)
 	p.Costs.Skipped = append(p.Costs.Skipped, part.Costs.Skipped...)

@@ -81,6 +81,23 @@ func TestDiffMarksTheLinesThatRan(t *testing.T) {
 		"1 − old", "✓ ran 1 + new", "○ not run 2 + if x < 1 {", "2 3 a", "3 4 b", "4 5 c", "⋯", "7 8 f", "8 9 g", "9 10 h", "10 − gone", "✓ ran 11 11 end")
 }
 
+func TestPageNamesWhatNoShardHasTested(t *testing.T) {
+	shard := func(first, second search.ChangedExpression) *Page {
+		first.Line, first.Text, first.Condition = 2, "x < 1", true
+		second.Line, second.Text = 1, "new"
+		files := changedFile()
+		files[0].Expressions = []search.ChangedExpression{first, second}
+		return &Page{Files: files}
+	}
+	one := shard(search.ChangedExpression{NeverTrue: true, NeverDiffered: true}, search.ChangedExpression{NeverDiffered: true})
+	var p Page
+	p.Add("shard 1/2", one)
+	p.Add("shard 2/2", shard(search.ChangedExpression{NeverFalse: true, NeverDiffered: true}, search.ChangedExpression{}))
+	pagetest.WantTexts(t, written(t, &p), "#untested tbody tr", "node/x.go:2 x < 1 never differed from the old condition")
+	pagetest.WantTexts(t, written(t, one), "#untested tbody tr",
+		"node/x.go:2 x < 1 was never true, and never differed from the old condition", "node/x.go:1 new never differed from the old value")
+}
+
 func TestLargeChangeStillListsItsUnreachedLines(t *testing.T) {
 	large := File{search.ChangedFile{Name: "node/large.go", After: strings.Repeat("x\n", maxDiffRows), Lines: []int{1}}, []int{1}}
 	reached := File{ChangedFile: search.ChangedFile{Name: "node/a.go", After: "x\n", Lines: []int{1}}}

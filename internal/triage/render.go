@@ -15,6 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/charts"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -69,6 +70,7 @@ type pageView struct {
 
 	Diffs                  []fileDiff
 	ChangedLines, LinesRun int
+	Untested               []search.Untested
 
 	Excuses       []Excuse
 	Properties    int // of all checkers
@@ -98,6 +100,7 @@ func (p *Page) view() *pageView {
 		Page: p, Groups: p.groups(), Axis: p.Costs.axis(), Diffs: diffs(p.Files), Excuses: p.Coverage.excusesByFrequency(),
 		Properties: len(properties()), Undecided: p.Coverage.undecided(), MostlySkipped: p.Coverage.mostlySkipped(),
 	}
+	v.Untested = untested(p.Files)
 	for i := range p.Files {
 		v.ChangedLines += len(p.Files[i].Lines)
 		v.LinesRun += p.Files[i].Ran()
@@ -154,6 +157,7 @@ func (v *pageView) Summary() string {
 	add(len(v.Groups[Older].Findings), "older finding", "")
 	add(len(v.Groups[Changed].Findings), "change", " of behaviour")
 	add(v.ChangedLines-v.LinesRun, "changed line", " that no run reached")
+	add(len(v.Untested), "changed expression", " not fully tested")
 	return strings.Join(parts, "; ") + "."
 }
 

@@ -32,7 +32,7 @@ type DirectedOptions struct {
 }
 
 // Director searches where the node has changed. It builds the working folder's source with a probe in each changed block, learns
-// which runs reach them, and varies those runs.
+// which kinds of runs reach them or make a difference there, makes more of those, and varies them.
 type Director struct {
 	o         DirectedOptions
 	change    change.Change
@@ -66,24 +66,24 @@ func buildDirector(w *mutantBuilder, o DirectedOptions) (*Director, error) {
 	if err != nil || modfile.ModulePath(mod) != change.Module {
 		return nil, fmt.Errorf("%s is not a clone of lgos-sim", w.root)
 	}
-	c, functions, overlay, err := instrument(w.ctx, w.root, o.Since)
+	w.cgo = scenarios.Build().Cgo // as this binary, so that the same scenarios can run
+	node, err := w.instrument(o.Since)
 	if err != nil {
 		return nil, err
 	}
-	d := newDirector(o, c)
-	if len(c.Unaimed) > 0 {
-		d.say("the search cannot aim at these changes: %s", c.UnaimedText())
-	}
-	d.functions, d.temp = functions, w.temp
+	d := newDirector(o, node.change)
+	d.functions, d.temp = node.functions, w.temp
 	d.children.Binary = filepath.Join(w.temp, "probed.exe") // Windows needs the suffix
 	flags := []string{"-ldflags", "-s -w"}
-	w.cgo = scenarios.Build().Cgo // as this binary, so that the same scenarios can run
 	if !w.cgo {
 		flags = append(flags, "-tags", noGPU)
 	}
-	why, err := w.compile(d.children.Binary, overlay, "build", probed.ChildPackage, flags...)
+	why, err := w.compile(d.children.Binary, node.overlay, "build", probed.ChildPackage, flags...)
 	if why != "" {
 		return nil, fmt.Errorf("the node does not compile: %s", firstCompilerError(why))
+	}
+	for _, note := range node.notes {
+		d.say("%s", note)
 	}
 	return d, err
 }
@@ -94,26 +94,48 @@ func newDirector(o DirectedOptions, c *change.Change) *Director {
 	}
 	d := &Director{o: o, change: *c, ran: make([]bool, len(c.Blocks)), children: &probed.Pool{}}
 	d.execute = d.children.Run
-	d.sum.Tally = map[results.Outcome]int{}
+	d.sum.Tally, d.sum.Effort = map[results.Outcome]int{}, map[string]float64{}
+	for _, e := range c.Expressions {
+		if e.Differs != change.NoBlock {
+			d.sum.Compared++
+		}
+	}
 	d.sum.Files = changedFiles(c)
 	return d
 }
 
+// probedNode is the node with probes.
+type probedNode struct {
+	change    *change.Change
+	functions []string // as in Director
+	overlay   change.Sources
+	notes     []string // on what has no probe
+}
+
 // instrument returns the node with probes in what has changed since a revision or, without one, in all functions.
-func instrument(ctx context.Context, root, since string) (c *change.Change, functions []string, overlay change.Sources, err error) {
-	if since != "" {
-		c, err = change.Since(ctx, root, since)
+func (w *mutantBuilder) instrument(since string) (node probedNode, err error) {
+	if since == "" {
+		sources, err := change.Read(w.root)
 		if err != nil {
-			return nil, nil, nil, err
+			return node, err
 		}
-		return c, nil, c.Overlay(), nil
+		node.change = &change.Change{}
+		node.overlay, node.functions, err = change.FunctionOverlay(sources)
+		return node, err
 	}
-	node, err := change.Read(root)
+	c, err := change.Since(w.ctx, w.root, since)
 	if err != nil {
-		return nil, nil, nil, err
+		return node, err
 	}
-	overlay, functions, err = change.FunctionOverlay(node)
-	return &change.Change{}, functions, overlay, err
+	if len(c.Unaimed) > 0 {
+		node.notes = append(node.notes, "the search cannot aim at these changes: "+c.UnaimedText())
+	}
+	err = c.ProbeExpressions(change.NewChecker(c.After, w.goCommand))
+	if err != nil {
+		node.notes = append(node.notes, fmt.Sprintf("the changed conditions and values have no probes, so only lines are counted: %v", err))
+	}
+	node.change, node.overlay = c, c.Overlay()
+	return node, nil
 }
 
 // firstCompilerError returns the first line of the go command's output that is not the name of a package.
@@ -139,11 +161,12 @@ func (d *Director) say(format string, args ...any) {
 }
 
 // probe runs a plan in a child, and notes which blocks have run.
-func (d *Director) probe(ctx context.Context, plan []byte, limits scenarios.Limits) (*probed.Result, error) {
+func (d *Director) probe(ctx context.Context, q probed.Request) (*probed.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Hour) // for a hang that the simulator's watchdog cannot see, as during the setup
 	defer cancel()
-	limits.MaxMem /= int64(d.o.Jobs) // the limit is for all runs together
-	r, err := d.execute(ctx, probed.Request{Plan: plan, Limits: limits, Blocks: len(d.ran), Functions: len(d.functions)})
+	q.Limits.MaxMem /= int64(d.o.Jobs) // the limit is for all runs together
+	q.Blocks, q.Functions = len(d.ran), len(d.functions)
+	r, err := d.execute(ctx, q)
 	if err != nil {
 		return nil, err
 	}
@@ -193,7 +216,7 @@ func (d *Director) runGiven(x *subject, p *scenarios.PlanFile, set scenarios.Set
 		return plain(set)
 	}
 	ctx, cancel := untilStopped(set.Stop)
-	r, err := d.probe(ctx, text, set.Limits)
+	r, err := d.probe(ctx, probed.Request{Plan: text, Limits: set.Limits})
 	cancel()
 	if err != nil {
 		return plain(set)

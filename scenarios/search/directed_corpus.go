@@ -41,7 +41,7 @@ type indexedRun struct {
 	Events  uint64 `json:"events"`
 	Reached []byte `json:"reached"` // a bit for each of the functions, with the lowest first
 
-	seed uint64
+	sweep sweepOrigin
 }
 
 func (r indexedRun) reached(function int) bool { return r.Reached[function/8]>>(function%8)&1 == 1 }
@@ -64,7 +64,7 @@ func parseIndex(text []byte) (*reachIndex, error) {
 		case len(run.Reached) != (len(x.Functions)+7)/8:
 			return nil, fmt.Errorf("runs[%d].reached: %d bytes for %d functions", i, len(run.Reached), len(x.Functions))
 		}
-		run.seed = x.Seed
+		run.sweep = sweepOrigin{x.Seed, x.Generator}
 	}
 	return x, nil
 }
@@ -101,7 +101,7 @@ func (d *Director) readCorpus() (list []*reachIndex) {
 		switch {
 		case err != nil:
 			d.say("%s is ignored, and you can delete it: %v", file, err)
-		case x.Generator == d.o.Generator && x.Nodes == d.o.Nodes:
+		case d.usesGenerator(x.Generator) && x.Nodes == d.o.Nodes: // a recipe is made by the generator of its index
 			list = append(list, x)
 		}
 	}
@@ -109,6 +109,11 @@ func (d *Director) readCorpus() (list []*reachIndex) {
 		d.say("the corpus %s has no runs of this generator and size, so the search has no suggestions", d.o.Corpus)
 	}
 	return list
+}
+
+// usesGenerator reports whether the search can use an index of a generator. A directed search also takes those of earlier ones.
+func (d *Director) usesGenerator(version int) bool {
+	return version == d.o.Generator || d.o.Since != "" && 0 < version && version < d.o.Generator
 }
 
 func whyEmpty(corpus string) string {
@@ -148,10 +153,10 @@ func (x *reachIndex) runsFor(functions []string) []indexedRun {
 	return runs
 }
 
-// firstUnindexed returns the number of the first run of a seed that is beyond the indexes.
-func firstUnindexed(indexes []*reachIndex, seed uint64) (n int) {
+// firstUnindexed returns the number of the first run of a sweep that is beyond the indexes.
+func firstUnindexed(indexes []*reachIndex, sweep sweepOrigin) (n int) {
 	for _, x := range indexes {
-		if x.Seed == seed && len(x.Runs) > 0 {
+		if x.Seed == sweep.seed && x.Generator == sweep.generator && len(x.Runs) > 0 {
 			n = max(n, x.Runs[len(x.Runs)-1].Recipe+1)
 		}
 	}
@@ -184,7 +189,7 @@ func (d *Director) suggestions(indexes []*reachIndex) (list []indexedRun) {
 			if turn >= len(runs) || len(list) == maxSuggestions {
 				continue
 			}
-			same := func(r indexedRun) bool { return r.seed == runs[turn].seed && r.Recipe == runs[turn].Recipe }
+			same := func(r indexedRun) bool { return r.sweep == runs[turn].sweep && r.Recipe == runs[turn].Recipe }
 			if !slices.ContainsFunc(list, same) {
 				list = append(list, runs[turn])
 			}

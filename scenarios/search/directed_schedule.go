@@ -6,8 +6,10 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/change"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 )
 
@@ -19,18 +21,37 @@ type subject struct {
 	depth    int // the number of variations that led to it
 
 	// What it was planned from. It has neither if it is a regression plan, or a variation of a plan.
-	sweepSeed uint64
-	recipe    Recipe
-	written   func() (scenarios.Scenario, scenarios.Settings, error) // each call returns an independent value
+	sweep   sweepOrigin
+	recipe  Recipe
+	written func() (scenarios.Scenario, scenarios.Settings, error) // each call returns an independent value
 
 	traits  []string       // of its scenario, if that was generated
 	reached []probed.Reach // sorted by block
 	events  uint64
-	varied  int // how often it has been chosen
+	cost    float64 // see runCost
+	varied  int     // how often it has been chosen
+}
+
+// sweepOrigin is what gives a recipe its meaning.
+type sweepOrigin struct {
+	seed      uint64
+	generator int
+}
+
+func (s *schedule) ownSweep() sweepOrigin { return sweepOrigin{s.swarm.Seed, s.swarm.Generator} }
+
+// swarmOf returns the search's swarm with the seed and generator of another sweep, as one of the corpus.
+func (s *schedule) swarmOf(sweep sweepOrigin) Swarm {
+	w := s.swarm
+	w.Seed, w.Generator = sweep.seed, sweep.generator
+	return w
 }
 
 func (x *subject) learn(r *probed.Result) {
-	x.plan, x.reached, x.events = r.Plan, r.Reached, r.Record.Events
+	x.reached, x.events, x.cost = r.Reached, r.Record.Events, runCost(r.Record.Events, r.Record.Nodes)
+	if r.Plan != nil {
+		x.plan = r.Plan
+	}
 }
 
 // reachOf returns how a run has reached a block, if it has.
@@ -42,47 +63,91 @@ func reachOf(reached []probed.Reach, block int) (probed.Reach, bool) {
 	return reached[i], true
 }
 
-// runCost estimates the cost of a run from its events, which unlike its time are the same on every machine.
-func runCost(events uint64) float64 {
-	const setupEvents = 5000 // as costly as planning a run and checking its end
-	return float64(events + setupEvents)
+// runCost estimates the CPU time of a run in microseconds, from counts that are the same on every machine. Among generated runs an
+// event costs more with each host, since the checkers compare the hosts, and larger runs have more state.
+func runCost(events uint64, hosts int) float64 {
+	const setup, eventAlone, mostHosts = 5000, 5, 32
+	return float64(setup + events*uint64(eventAlone+min(hosts, mostHosts)))
 }
 
 // price is the cost of varying a run again. It rises with each variation, so that the cheapest does not get them all.
-func (x *subject) price() float64 { return runCost(x.events) * float64((1+x.varied)*(1+x.depth)) }
+func (x *subject) price() float64 { return x.cost * float64((1+x.varied)*(1+x.depth)) }
 
 const (
 	maxSubjects = 64 // of one block
 	maxDepth    = 3  // of a run that is varied further
 
-	// The shares of new generated runs, for a rare block and for one that all new runs reach. They differ more than variations do.
-	rareShare, commonShare = 0.6, 0.75
+	// requestsInThree is how many of three variations for a difference change the requests. The others add a fault or mutate the scenario.
+	requestsInThree = 2
 )
 
 // schedule chooses the runs of a directed search.
 type schedule struct {
-	swarm     Swarm
-	subjects  [][]*subject  // by block
-	runs      []int         // by block: the runs that have reached it
-	newRuns   traitCounts   // the runs so far that are no variations
+	swarm    Swarm
+	differs  []bool       // by block: to run it is to behave otherwise than the old node
+	subjects [][]*subject // by block
+	runs     []int        // by block: the runs that have reached it
+	weights  []float64    // by block: see attention
+
+	sources []*runSource // of new runs: the broad ones, and then the themes
+	varied  *runSource
+	learned int // runs
+	divided int // the value of learned when the shares were set
+
+	newRuns   traitCounts   // the broad runs so far
 	reaching  []traitCounts // by block: those of them that have reached it
 	suggested []indexedRun  // by the corpus, and not yet made
-	generated int           // the recipe of the next new run
 	corpus    []*reachIndex // those that the search reads, or the one that it continues
 	indexed   []indexedRun  // the runs for the corpus, if the search fills one
 }
 
 func (d *Director) newSchedule() *schedule {
-	s := &schedule{swarm: d.o.Swarm, subjects: make([][]*subject, len(d.ran)), runs: make([]int, len(d.ran))}
-	s.reaching = make([]traitCounts, len(d.ran))
+	blocks := len(d.ran)
+	s := &schedule{swarm: d.o.Swarm, differs: differingBlocks(&d.change), subjects: make([][]*subject, blocks), runs: make([]int, blocks)}
+	s.reaching = make([]traitCounts, blocks)
+	themes := d.themes()
+	d.o.streamFor("directed/themes", 0).Shuffle(len(themes), func(i, j int) { themes[i], themes[j] = themes[j], themes[i] }) // short searches differ
+	s.sources, s.varied = newSources(themes, blocks), &runSource{name: variations}
+	if len(d.o.Themes) > 0 && len(themes) > 0 {
+		s.sources = withoutBroadRuns(s.sources)
+	}
 	s.corpus = d.readCorpus()
-	s.suggested, s.generated = d.suggestions(s.corpus), firstUnindexed(s.corpus, d.o.Seed)
+	s.suggested = d.suggestions(s.corpus)
+	if !s.sources[0].theme {
+		s.sources[0].next = firstUnindexed(s.corpus, s.ownSweep())
+	}
 	slices.SortStableFunc(d.given, func(a, b *subject) int { return cmp.Or(cmp.Compare(a.name, b.name), slices.Compare(a.plan, b.plan)) })
 	for _, x := range d.given {
 		s.count(x)
 		s.add(x)
 	}
+	s.divide()
 	return s
+}
+
+// themes returns those of the search's focused runs. A corpus has none, and they have a size of their own.
+func (d *Director) themes() []string {
+	switch {
+	case len(d.ran) == 0 || d.o.version() < generate.FocusedVersion || d.o.Nodes != 0:
+		return nil
+	case len(d.o.Themes) > 0:
+		return slices.Clone(d.o.Themes)
+	}
+	return Themes()
+}
+
+// differingBlocks marks the probes of differences. In a function that has none, as a new one or one that has lost a call, any changed
+// statement may behave otherwise, and so is marked.
+func differingBlocks(c *change.Change) []bool {
+	compared := map[string]bool{}
+	for _, b := range c.Blocks {
+		compared[b.Function] = compared[b.Function] || b.Kind == change.Difference
+	}
+	differs := make([]bool, len(c.Blocks))
+	for i, b := range c.Blocks {
+		differs[i] = b.Kind == change.Difference || !compared[b.Function]
+	}
+	return differs
 }
 
 func (s *schedule) count(x *subject) {
@@ -108,16 +173,41 @@ func (s *schedule) learn(t *directedTrial, outcome results.Outcome) {
 	x := t.subject
 	x.learn(t.result)
 	s.count(x)
-	if t.parent == nil {
+	s.credit(t)
+	x.traits = nil
+	if outcome != results.Fail && outcome != results.Unknown {
+		s.keep(t)
+	}
+	s.learned++
+	if s.learned > s.divided+s.divided/32 { // a large change has too many blocks to do that for every run
+		s.divided = s.learned
+		s.divide()
+	}
+}
+
+// credit gives a run's source its cost and achievements.
+func (s *schedule) credit(t *directedTrial) {
+	x, source := t.subject, t.source
+	source.runs++
+	source.cost += x.cost
+	s.charge(&t.bill, x.cost)
+	if source == s.varied {
+		return
+	}
+	for _, r := range x.reached {
+		source.gains[r.Block] += gainOf(r.Steps)
+	}
+	if !source.theme {
 		s.newRuns.add(x.traits)
 		for _, r := range x.reached {
 			s.reaching[r.Block].add(x.traits)
 		}
 	}
-	x.traits = nil
-	if outcome == results.Fail || outcome == results.Unknown {
-		return
-	}
+}
+
+// keep remembers a run for variations and for the corpus.
+func (s *schedule) keep(t *directedTrial) {
+	x := t.subject
 	if x.depth <= maxDepth {
 		s.add(x)
 	}
@@ -126,67 +216,83 @@ func (s *schedule) learn(t *directedTrial, outcome results.Outcome) {
 	}
 }
 
-// choose returns run n. It favours the blocks that the fewest runs have reached, and the cheap runs among those.
-func (s *schedule) choose(n int) *directedTrial {
+// choose returns run n, from the source whose turn it is.
+func (s *schedule) choose(n int) (t *directedTrial) {
 	dice := s.swarm.streamFor("directed", n)
-	block, found := pickByWeight(dice.Rand, len(s.runs), func(block int) float64 {
+	source := s.mostDue()
+	estimate := source.meanCost()
+	switch {
+	case source == s.varied:
+		t = s.variation(dice, n)
+		estimate = t.parent.cost
+	case source.theme:
+		t = s.generate(s.ownSweep(), FocusedRecipe(source.name, source.next))
+		source.next++
+	default:
+		t = s.broad(dice, source)
+	}
+	t.bill = s.newBill(source)
+	s.charge(&t.bill, estimate)
+	return t
+}
+
+// variation varies a cheap run that has reached a block, which it chooses by the weights.
+func (s *schedule) variation(dice stream, n int) *directedTrial {
+	block, _ := pickByWeight(dice.Rand, len(s.weights), func(block int) float64 {
 		if len(s.subjects[block]) == 0 {
 			return 0
 		}
-		runs := float64(s.runs[block])
-		return 1 / (runs * runs)
+		return s.weights[block]
 	})
-	if !found {
-		return s.fresh(dice, nil)
-	}
-	if dice.Float64() < s.freshShare(block) {
-		return s.fresh(dice, profileOf(s.reaching[block], s.newRuns))
-	}
 	list := s.subjects[block]
 	i, _ := pickByWeight(dice.Rand, len(list), func(i int) float64 { return 1 / list[i].price() })
 	parent := list[i]
 	parent.varied++
 	reach, _ := reachOf(parent.reached, block)
-	t := s.vary(dice, n, parent, reach.Moments)
+	t := s.vary(dice, n, parent, reach.Moments, s.differs[block] && dice.IntN(3) < requestsInThree)
 	t.parent, t.target = parent, block
 	t.subject.scenario, t.subject.depth = parent.scenario, parent.depth+1
 	return t
 }
 
-// freshShare returns how often a new run takes the place of a variation for a block.
-func (s *schedule) freshShare(block int) float64 {
-	return max(rareShare, commonShare*float64(s.reaching[block].runs)/float64(s.newRuns.runs+1))
-}
-
-// fresh returns a generated run that is no variation. One in four is undirected. The others are the corpus's suggestions, or resemble
-// the runs that have reached a block.
-func (s *schedule) fresh(dice stream, like profile) *directedTrial {
+// broad returns a new run that is not focused. One in four is undirected. The others are the corpus's suggestions, or resemble the
+// broad runs that have reached a block.
+func (s *schedule) broad(dice stream, source *runSource) *directedTrial {
+	var like profile
+	block, found := pickByWeight(dice.Rand, len(s.weights), func(block int) float64 { return s.weights[block] })
+	if found {
+		like = profileOf(s.reaching[block], s.newRuns)
+	}
 	choice := dice.IntN(4)
 	if len(s.suggested) > 0 && (choice >= 2 || choice == 1 && len(like) == 0) {
 		run := s.suggested[0]
 		s.suggested = s.suggested[1:]
-		return s.generate(run.seed, Recipe{run.Recipe})
+		return s.generate(run.sweep, Recipe{run.Recipe})
 	}
-	r := Recipe{s.generated}
-	s.generated++
+	r := Recipe{source.next}
+	source.next++
 	explores := choice == 0 || choice == 3 && slices.Contains(s.runs, 0) // a block that no run has reached may need other runs
 	if !explores && len(like) > 0 {
 		r = s.swarm.mostSimilar(r[0], like)
 	}
-	return s.generate(s.swarm.Seed, r)
+	return s.generate(s.ownSweep(), r)
 }
 
-// generate returns the run that a sweep with a seed makes for a recipe.
-func (s *schedule) generate(seed uint64, r Recipe) *directedTrial {
-	w := s.swarm
-	w.Seed = seed
-	x := &subject{name: fmt.Sprintf("recipe %s of seed %d", r, seed), sweepSeed: seed, recipe: r}
+// generate returns the run that a sweep makes for a recipe.
+func (s *schedule) generate(sweep sweepOrigin, r Recipe) *directedTrial {
+	w := s.swarmOf(sweep)
+	x := &subject{name: fmt.Sprintf("recipe %s of seed %d", r, sweep.seed), sweep: sweep, recipe: r}
+	if sweep.generator != s.swarm.Generator {
+		x.name += fmt.Sprintf(" and generator %d", sweep.generator)
+	}
 	return &directedTrial{subject: x, build: func() (*scenarios.PlanFile, error) {
 		scenario, set, _, err := w.make(r)
 		if err != nil {
 			return nil, err
 		}
-		x.traits = traitsOf(&scenario)
+		if r.Theme() == "" {
+			x.traits = traitsOf(&scenario)
+		}
 		return scenarios.NewPlan(scenario, set)
 	}}
 }

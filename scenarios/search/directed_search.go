@@ -20,15 +20,21 @@ import (
 type DirectedSearch struct {
 	Runs   int           // 0 means no limit
 	For    time.Duration // start no run after this much wall time; 0 means no limit
-	Ahead  int           // run n is chosen from the results up to run n-Ahead; 0 means 8
+	Ahead  int           // run n is chosen from the results up to run n-Ahead; 0 means 32, or 8 without focused runs
 	Limits scenarios.Limits
 
 	Found func(*DirectedRun) (goOn bool) // called for each run that fails, in order
 	Tick  func()                         // called after every run; may be nil
 }
 
-// defaultDirectedAhead is smaller than a sweep's, because the first run that reaches a rare block should be varied soon.
-const defaultDirectedAhead = 8
+// AheadPerJob returns the DirectedSearch.Ahead that keeps one core busy. It is small, since the first run that reaches a rare block
+// should be followed up soon. But many focused runs fit into the time of a broad one, for whose result the search waits.
+func (d *Director) AheadPerJob() int {
+	if len(d.themes()) > 0 {
+		return 16
+	}
+	return 4
+}
 
 // DirectedRun is a run of a directed search that has failed.
 type DirectedRun struct {
@@ -38,8 +44,9 @@ type DirectedRun struct {
 	Record   *results.Record
 	Plan     []byte
 
-	// A sweep with SweepSeed reproduces the run from Recipe. If that is nil, only the plan does.
+	// A sweep with SweepSeed and Generator reproduces the run from Recipe. If that is nil, only the plan does.
 	SweepSeed uint64
+	Generator int
 	Recipe    Recipe
 
 	crashed bool
@@ -52,6 +59,8 @@ type directedTrial struct {
 	parent  *subject // nil unless it is a variation
 	target  int      // the block for which the parent was chosen
 	build   func() (*scenarios.PlanFile, error)
+
+	bill
 
 	done   chan struct{}
 	result *probed.Result
@@ -66,7 +75,7 @@ var (
 // Search makes runs until it reaches a limit or the context ends. An error means that the corpus could not be written.
 func (d *Director) Search(ctx context.Context, o DirectedSearch) error {
 	if o.Ahead <= 0 {
-		o.Ahead = defaultDirectedAhead
+		o.Ahead = 2 * d.AheadPerJob()
 	}
 	if o.Limits.MaxEvents == 0 {
 		o.Limits.MaxEvents = SweepEvents
@@ -114,7 +123,7 @@ func (d *Director) try(ctx context.Context, t *directedTrial, limits scenarios.L
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errUnbuildable, err)
 	}
-	return d.probe(ctx, t.subject.plan, limits)
+	return d.probe(ctx, probed.Request{Plan: t.subject.plan, Limits: limits, Brief: true})
 }
 
 // plan gives a trial's subject its plan, and counts the CPU time of that.
@@ -142,7 +151,7 @@ func (d *Director) merge(ctx context.Context, s *schedule, t *directedTrial, o D
 	if outcome == results.Unknown && t.err != nil && d.sum.Tally[outcome] == 0 {
 		d.say("%s gave no result: %v", t.subject.name, t.err)
 	}
-	d.sum.count(t, outcome)
+	d.count(t, outcome)
 	if t.err == nil {
 		s.learn(t, outcome)
 	}
@@ -175,9 +184,10 @@ func (t *directedTrial) outcome() results.Outcome {
 
 func (t *directedTrial) failure() *DirectedRun {
 	x := t.subject
-	run := &DirectedRun{Number: t.number, Name: x.name, Scenario: x.scenario, SweepSeed: x.sweepSeed, Recipe: x.recipe, Plan: x.plan}
+	run := &DirectedRun{Number: t.number, Name: x.name, Scenario: x.scenario, Plan: x.plan}
+	run.SweepSeed, run.Generator, run.Recipe = x.sweep.seed, x.sweep.generator, x.recipe
 	if t.err == nil {
-		run.Record, run.Plan = t.result.Record, t.result.Plan
+		run.Record = t.result.Record
 		return run
 	}
 	run.Record, run.crashed = PanicRecord(strings.TrimSpace(t.err.Error())), true

@@ -1,14 +1,17 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/change"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 )
 
 // DirectedSummary says what a Director has done, and which changed lines its runs have executed.
@@ -16,6 +19,7 @@ type DirectedSummary struct {
 	Runs      int // of its search
 	Tally     map[results.Outcome]int
 	Reaching  int           // runs that reached the change
+	Differing int           // runs in which a changed expression had another value than the old one
 	Varied    int           // runs that varied one that did
 	KeptReach int           // variations that reached the block for which they were made
 	Indexed   int           // runs that it added to the corpus
@@ -23,9 +27,12 @@ type DirectedSummary struct {
 
 	IndexedBefore int // runs of the same seed that the corpus had, and has kept
 
+	Compared int                // changed expressions that are compared with the old ones
+	Effort   map[string]float64 // the estimated cost of its search: of each theme, the broad runs and the variations
+
 	Lines     int // changed lines that a run can execute
 	Unreached []LineRange
-	Files     []ChangedFile // those with such lines, by name
+	Files     []ChangedFile // those with such lines or with changed expressions, by name
 
 	Differs string // the first run that differed between the probed build and this binary, if any did
 }
@@ -35,6 +42,8 @@ type ChangedFile struct {
 	Name          string
 	Before, After string // its text; Before is empty if the file is new
 	Lines         []int  // the changed lines of After that a run can execute
+
+	Expressions []ChangedExpression
 }
 
 // changedFiles groups the lines of a change by file.
@@ -68,6 +77,8 @@ func (d *Director) Summary() DirectedSummary {
 	defer d.mu.Unlock()
 	s := d.sum
 	s.Tally = maps.Clone(s.Tally)
+	s.Effort = maps.Clone(s.Effort)
+	s.Files = d.withExpressions(s.Files)
 	s.Lines = len(d.change.Lines)
 	for _, line := range d.change.Lines {
 		last := len(s.Unreached) - 1
@@ -82,17 +93,33 @@ func (d *Director) Summary() DirectedSummary {
 	return s
 }
 
-// count adds a run. Only the goroutine of Search calls it, and no other writes these fields.
-func (s *DirectedSummary) count(t *directedTrial, outcome results.Outcome) {
+// cpu returns the CPU of Summary, at less cost.
+func (d *Director) cpu() time.Duration {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.sum.CPU
+}
+
+// count adds a run to the summary.
+func (d *Director) count(t *directedTrial, outcome results.Outcome) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	s := &d.sum
 	s.Runs++
 	s.Tally[outcome]++
 	if t.parent != nil {
 		s.Varied++
 	}
-	if t.err != nil || len(t.result.Reached) == 0 {
+	if t.err != nil {
 		return
 	}
-	s.Reaching++
+	s.Effort[t.source.name] += runCost(t.result.Record.Events, t.result.Record.Nodes)
+	if len(t.result.Reached) > 0 {
+		s.Reaching++
+	}
+	if slices.ContainsFunc(t.result.Reached, func(r probed.Reach) bool { return d.change.Blocks[r.Block].Kind == change.Difference }) {
+		s.Differing++
+	}
 	_, kept := reachOf(t.result.Reached, t.target)
 	if t.parent != nil && kept {
 		s.KeptReach++
@@ -127,10 +154,37 @@ func (s *DirectedSummary) RunsText() string {
 		return text
 	}
 	text += fmt.Sprintf("; %d reached the change", s.Reaching)
+	if s.Compared > 0 {
+		text += fmt.Sprintf(", and %d made a difference there", s.Differing)
+	}
 	if s.Varied > 0 {
 		text += fmt.Sprintf("; %d of %s kept their block", s.KeptReach, plural.Count(s.Varied, "variation"))
 	}
 	return text
+}
+
+// SharesText says which kinds of runs had most of the search's effort, or returns "" if there were none.
+func (s *DirectedSummary) SharesText() string {
+	const most = 5
+	var total float64
+	for _, effort := range s.Effort {
+		total += effort
+	}
+	if total == 0 || s.Lines == 0 {
+		return ""
+	}
+	names := slices.SortedFunc(maps.Keys(s.Effort), func(a, b string) int { return cmp.Or(cmp.Compare(s.Effort[b], s.Effort[a]), cmp.Compare(a, b)) })
+	var parts []string
+	left := total
+	percent := func(effort float64) string { return fmt.Sprintf("%.0f %%", 100*effort/total) }
+	for _, name := range names[:min(most, len(names))] {
+		parts = append(parts, name+" "+percent(s.Effort[name]))
+		left -= s.Effort[name]
+	}
+	if len(names) > most {
+		parts = append(parts, "the others "+percent(left))
+	}
+	return strings.Join(parts, ", ")
 }
 
 // UnreachedText lists the first of the lines that no run has executed, and counts the other places.

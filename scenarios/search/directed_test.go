@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -29,7 +30,7 @@ func fourBlocks() *change.Change {
 }
 
 func reaching(name string, events uint64, blocks ...int) *subject {
-	x := &subject{name: name, events: events}
+	x := &subject{name: name, cost: runCost(events, 8)}
 	for _, block := range blocks {
 		x.reached = append(x.reached, probed.Reach{Block: block})
 	}
@@ -45,28 +46,10 @@ func TestScheduleFavoursRareBlocksAndCheapRuns(t *testing.T) {
 	s := d.newSchedule()
 	chosen := map[string]int{}
 	for n := range 200 {
-		name := "undirected"
-		if parent := s.choose(n).parent; parent != nil {
-			name = parent.name
-		}
-		chosen[name]++
+		chosen[s.variation(s.swarm.streamFor("test", n), n).parent.name]++
 	}
-	if chosen["undirected"] < 80 || chosen["cheap"] < 3*chosen["costly"] || chosen["costly"] <= chosen["common"] {
-		t.Errorf("the runs are %v", chosen)
-	}
-}
-
-func TestCommonBlocksGetMoreNewRuns(t *testing.T) {
-	s := newDirector(DirectedOptions{}, &change.Change{Blocks: make([]change.Block, 2)}).newSchedule()
-	for n := range 20 {
-		reached := []probed.Reach{{Block: 0}}
-		if n == 0 {
-			reached = append(reached, probed.Reach{Block: 1})
-		}
-		s.learn(&directedTrial{subject: &subject{}, result: &probed.Result{Record: &results.Record{}, Reached: reached}}, results.Pass)
-	}
-	if s.freshShare(0) < 0.7 || s.freshShare(1) != rareShare {
-		t.Errorf("the share of new runs is %v for the common block, and %v for the rare one", s.freshShare(0), s.freshShare(1))
+	if chosen["cheap"] < 3*chosen["costly"] || chosen["costly"] <= chosen["common"] {
+		t.Errorf("the varied runs are %v", chosen)
 	}
 }
 
@@ -157,7 +140,9 @@ func TestTolerable(t *testing.T) {
 // pretending returns a director whose runs are not made. Every run reaches block 0, and those with an even seed block 1 and its
 // function too.
 func pretending(o DirectedOptions, c *change.Change, outcome func(*scenarios.PlanFile) results.Outcome) *Director {
-	o.Swarm = Swarm{Seed: 1, Generator: 1, Nodes: 8}
+	if o.Seed == 0 {
+		o.Swarm = Swarm{Seed: 1, Generator: 1, Nodes: 8}
+	}
 	d := newDirector(o, c)
 	d.execute = func(_ context.Context, q probed.Request) (*probed.Result, error) {
 		p, err := scenarios.ReadPlan("plan", q.Plan)
@@ -204,6 +189,28 @@ func TestDirectedSearchDoesNotDependOnJobs(t *testing.T) {
 	}
 }
 
+func TestFocusedSearchDoesNotDependOnJobs(t *testing.T) {
+	var plans [2][]string
+	for i, jobs := range []int{1, 4} {
+		var mu sync.Mutex
+		o := DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator, Themes: Themes()[:3]}, Since: "HEAD", Jobs: jobs}
+		d := pretending(o, fourBlocks(), func(p *scenarios.PlanFile) results.Outcome {
+			mu.Lock()
+			defer mu.Unlock()
+			plans[i] = append(plans[i], fmt.Sprint(p.Settings.Seed, p.LuckAt, p.Plan.Scripts, len(p.Plan.Faults)))
+			return results.Pass
+		})
+		err := d.Search(t.Context(), DirectedSearch{Runs: 30, Ahead: 4})
+		if s := d.Summary(); err != nil || s.Varied == 0 || len(s.Effort) != 4 {
+			t.Fatalf("want three themes and variations, got %s of %v (%v)", s.RunsText(), s.Effort, err)
+		}
+		slices.Sort(plans[i])
+	}
+	if !slices.Equal(plans[0], plans[1]) {
+		t.Error("one job makes other runs than four")
+	}
+}
+
 func TestCorpusSuggestsRunsThatReachTheChange(t *testing.T) {
 	passes := func(*scenarios.PlanFile) results.Outcome { return results.Pass }
 	corpus := filepath.Join(t.TempDir(), "corpus")
@@ -222,8 +229,8 @@ func TestCorpusSuggestsRunsThatReachTheChange(t *testing.T) {
 	c.Blocks = c.Blocks[1:]
 	d := pretending(DirectedOptions{Since: "HEAD", Corpus: corpus, Say: func(what string) { said += what }}, c, passes)
 	s := d.newSchedule()
-	if s.generated != 8 {
-		t.Errorf("new runs begin with recipe %d, which the corpus has", s.generated)
+	if s.sources[0].next != 8 {
+		t.Errorf("new runs begin with recipe %d, which the corpus has", s.sources[0].next)
 	}
 	suggested := s.suggested
 	if len(suggested) == 0 || len(suggested) == 8 || !strings.Contains(said, "reach-damaged.json is ignored, and you can delete it: runs[0].reached") {
@@ -263,6 +270,32 @@ func TestFillingContinuesTheCorpus(t *testing.T) {
 	}
 	if got := fmt.Sprint(recipes("node.common"), recipes("node.new")); got != "[0 1 2 3 4] [5 6]" {
 		t.Errorf("the runs that reach the first function of each node are %s", got)
+	}
+}
+
+func TestCorpusOfAnEarlierGeneratorKeepsItsRuns(t *testing.T) {
+	corpus := t.TempDir()
+	const index = `{"lgos-sim-corpus": 1, "generator": 5, "seed": 1, "functions": ["node.rare"], "runs": [{"recipe": 5, "reached": "AQ=="}]}`
+	err := os.WriteFile(filepath.Join(corpus, "reach-5-0-1.json"), []byte(index), 0o644)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}, Since: "HEAD", Corpus: corpus}, fourBlocks()).newSchedule()
+	if len(s.suggested) != 1 || s.sources[0].next != 0 {
+		t.Fatalf("the suggestions are %v, and new runs begin with recipe %d", s.suggested, s.sources[0].next)
+	}
+	var trial *directedTrial
+	for n := 0; len(s.suggested) > 0; n++ {
+		trial = s.choose(n)
+	}
+	p, err := trial.build()
+	if err != nil {
+		t.Fatal(err)
+	}
+	got, _ := p.Bytes()
+	scenario, set, _, err := (&Swarm{Seed: 1, Generator: 5}).make(Recipe{5})
+	if err != nil || !slices.Equal(got, planOf(scenario, set)) || trial.subject.name != "recipe 5 of seed 1 and generator 5" {
+		t.Errorf("%s is not the run of generator 5 (%v)", trial.subject.name, err)
 	}
 }
 
@@ -321,7 +354,7 @@ func FuzzParseIndex(f *testing.F) {
 }
 
 func TestNewRunsResembleThoseThatReachedTheBlock(t *testing.T) {
-	d := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}}, &change.Change{Blocks: make([]change.Block, 1)})
+	d := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: 5}}, &change.Change{Blocks: make([]change.Block, 1)})
 	s := d.newSchedule()
 	var fresh, rollouts int
 	for n := 0; fresh < 100; n++ {

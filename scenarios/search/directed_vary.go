@@ -15,15 +15,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// vary returns run n, a variation of a run that has reached a block at some moments. Three in four change only what follows one of
-// those moments, and so reach the block too. The others are a sweep's mutations.
-func (s *schedule) vary(dice stream, n int, parent *subject, moments []probed.Moment) *directedTrial {
-	mutates := len(moments) == 0 || dice.IntN(4) == 0
+// vary returns run n, a variation of a run that has reached a block at some moments. Unless it is to change the requests, three in
+// four change only what follows one of those moments, and so reach the block too. The others are a sweep's mutations.
+func (s *schedule) vary(dice stream, n int, parent *subject, moments []probed.Moment, requests bool) *directedTrial {
+	requests = requests && len(moments) > 0
+	mutates := !requests && (len(moments) == 0 || dice.IntN(4) == 0)
 	switch {
 	case mutates && parent.recipe != nil:
 		r, ok := s.mutatedRecipe(parent, n)
 		if ok {
-			return s.generate(parent.sweepSeed, r)
+			return s.generate(parent.sweep, r)
 		}
 	case mutates && parent.written != nil:
 		return s.mutatedScenario(parent, n)
@@ -35,7 +36,12 @@ func (s *schedule) vary(dice stream, n int, parent *subject, moments []probed.Mo
 			return nil, err
 		}
 		p = forAnyFault(p)
-		how, err := varyPlan(dice, p, moments)
+		var how string
+		if requests && len(p.Scenario.Expect) == 0 { // fewer requests could remove the cause of an expected failure
+			p, how = varyRequests(dice, p, moments[dice.IntN(len(moments))])
+		} else {
+			how, err = varyPlan(dice, p, moments)
+		}
 		x.name += ", with " + how
 		return p, err
 	}}
@@ -46,8 +52,7 @@ const mutationTries = 8
 
 // mutatedRecipe returns a tolerable mutation of a generated run, if it finds one.
 func (s *schedule) mutatedRecipe(parent *subject, n int) (Recipe, bool) {
-	w := s.swarm
-	w.Seed = parent.sweepSeed
+	w := s.swarmOf(parent.sweep)
 	original, _, _, err := w.make(parent.recipe)
 	for try := 0; err == nil && try < mutationTries; try++ {
 		r := append(slices.Clone(parent.recipe), n+try*alternativeStride)

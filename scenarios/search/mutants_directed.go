@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -28,17 +29,22 @@ func (w *mutantBuilder) compareSearches(list []Mutant, opts Options, g Generated
 		return nil, errors.New("--directed needs mutants that change only bodies of the node's functions, and that a checker catches")
 	}
 	list = sampleMutants(list, g)
+	node, err := change.Read(w.root)
+	if err != nil {
+		return nil, err
+	}
+	checker := change.NewChecker(node, w.goCommand)
 	changes := map[string]*change.Change{}
 	var variants []functionVariant
 	for _, m := range list {
-		c, probedVariants, err := m.asCommit(w.root)
+		c, probedVariants, err := m.asCommit(w.root, checker)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", m.Name, err)
 		}
 		changes[m.Name] = c
 		variants = append(variants, probedVariants...)
 	}
-	err := w.buildWithChild(variants)
+	err = w.buildWithChild(variants)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +79,7 @@ func (w *mutantBuilder) standsForCommit(m *Mutant) bool {
 
 // asCommit returns the blocks that a mutant changes, and its functions with a probe in each of those. All mutants number their
 // probes from 0, since only one is active in a process.
-func (m *Mutant) asCommit(root string) (*change.Change, []functionVariant, error) {
+func (m *Mutant) asCommit(root string, checker *change.Checker) (*change.Change, []functionVariant, error) {
 	after, why := m.apply(root)
 	if why != "" {
 		return nil, nil, errors.New(why)
@@ -86,10 +92,11 @@ func (m *Mutant) asCommit(root string) (*change.Change, []functionVariant, error
 		}
 		before[name] = source
 	}
-	c, err := change.Between(before, after)
+	c, err := change.Between(before, maps.Clone(after))
 	if err != nil {
 		return nil, nil, err
 	}
+	_ = c.ProbeExpressions(checker) // it fails if the mutant does not compile, which the build reports
 	overlay := c.Overlay()
 	for name, source := range overlay {
 		after[name] = bytes.Replace(source, []byte(change.ProbeImport), nil, 1) // the switched file gets it instead
@@ -122,7 +129,7 @@ func (w *mutantBuilder) buildWithChild(variants []functionVariant) error {
 
 // directorFor returns a director whose children have this builder's mutant and limits.
 func (w *mutantBuilder) directorFor(c *change.Change, g GeneratedOptions) *Director {
-	swarm := Swarm{Seed: g.Seed, Generator: cmp.Or(g.Generator, DefaultGenerator)}
+	swarm := Swarm{Seed: g.Seed, Generator: cmp.Or(g.Generator, NewestGenerator)}
 	d := newDirector(DirectedOptions{Swarm: swarm, Since: "the unmutated node", Corpus: g.Corpus, Jobs: 1}, c)
 	d.children.Binary = w.switchedChild()
 	d.children.Command = func(binary string) *exec.Cmd { return w.command(w.ctx, w.root, binary) }
@@ -150,7 +157,7 @@ func (w *mutantBuilder) directAt(m *Mutant, c *change.Change, g GeneratedOptions
 		if outOfTime {
 			return mutated.cpu
 		}
-		return d.Summary().CPU + threadTime() - began
+		return d.cpu() + threadTime() - began
 	}
 	f := GeneratedFate{Name: m.Name, Seed: g.Seed, Status: Survived}
 	search := DirectedSearch{Runs: g.Runs, Ahead: 1}
@@ -183,6 +190,6 @@ func (w *mutantBuilder) directAt(m *Mutant, c *change.Change, g GeneratedOptions
 
 // fails reports whether a plan fails in a director's build, or gives no result there.
 func (d *Director) fails(ctx context.Context, plan []byte) bool {
-	r, err := d.probe(ctx, plan, scenarios.Limits{MaxEvents: SweepEvents})
+	r, err := d.probe(ctx, probed.Request{Plan: plan, Limits: scenarios.Limits{MaxEvents: SweepEvents}, Brief: true})
 	return err != nil || r.Record.Outcome == results.Fail
 }

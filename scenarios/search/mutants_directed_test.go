@@ -5,12 +5,14 @@ import (
 	"go/parser"
 	"go/token"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/change"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 )
 
@@ -25,9 +27,9 @@ func TestMutantAsCommitHasProbesOnlyInItsCopy(t *testing.T) {
 		t.Fatal(err)
 	}
 	m := Mutant{Name: "m", File: "node/f.go", Find: "n > 1", Replace: "n > 2"}
-	c, variants, err := m.asCommit(root)
-	if err != nil || len(c.Blocks) != 2 || len(variants) != 1 {
-		t.Fatalf("want the condition and its branch in one function, got %+v and %+v (%v)", c, variants, err)
+	c, variants, err := m.asCommit(root, change.NewChecker(change.Sources{}, func(args ...string) *exec.Cmd { return exec.Command("go", args...) }))
+	if err != nil || len(c.Blocks) != 5 || len(variants) != 1 {
+		t.Fatalf("want the statement, its branch, both outcomes and the difference in one function, got %+v and %+v (%v)", c, variants, err)
 	}
 	files, err := switchedFiles(root, variants)
 	if err != nil {
@@ -39,8 +41,8 @@ func TestMutantAsCommitHasProbesOnlyInItsCopy(t *testing.T) {
 		t.Fatalf("want the imports of the switch and the probes (%v):\n%s", err, text)
 	}
 	switched, original, _ := strings.Cut(text, "/*line f.go:")
-	if strings.Count(switched, "lgosProbe.Blocks") != 2 || strings.Contains(original, "lgosProbe") {
-		t.Errorf("want both probes in the switched copy:\n%s", text)
+	if strings.Count(switched, "lgosProbe.Reach") != 2 || !strings.Contains(switched, "return bool(n > 1)") || strings.Contains(original, "lgosProbe") {
+		t.Errorf("want all probes in the switched copy:\n%s", text)
 	}
 }
 

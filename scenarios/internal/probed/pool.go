@@ -80,6 +80,11 @@ func (p *Pool) Run(ctx context.Context, q Request) (*Result, error) {
 		p.release(c)
 		return nil, errors.New(r.Error)
 	}
+	if r.Passed != nil {
+		r.Record = &results.Record{Outcome: results.Pass, Events: r.Passed.Events, Nodes: r.Passed.Nodes}
+		p.release(c)
+		return &r.Result, nil
+	}
 	r.Record, err = results.Parse("the record of the probed build", r.RecordText)
 	if err != nil || r.Record.Problem.Hung() { // a run that hangs leaves a goroutine spinning
 		c.end()

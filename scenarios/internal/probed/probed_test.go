@@ -72,8 +72,12 @@ faults: [{kind: tab-crash, groups: [ann, deployed], begin: 6s, end: 9s}]
 	if r.Record.Digest != plain.Record.Digest || !reflect.DeepEqual(r.Record.Grades(), plain.Record.Grades()) || r.Record.Command() != plain.Record.Command() {
 		t.Errorf("want %s with %+v, got %s with %+v", plain.Record.Digest, plain.Record.Grades(), r.Record.Digest, r.Record.Grades())
 	}
+	r, err = pool.Run(t.Context(), Request{Plan: plain.Plan, Brief: true})
+	if err != nil || r.Plan != nil || r.Record.Outcome != plain.Record.Outcome || r.Record.Events != plain.Record.Events || r.Record.Nodes != 4 {
+		t.Errorf("a brief request gives %+v (%v)", r, err)
+	}
 	if len(pool.idle) != 1 {
-		t.Errorf("two runs in turn left %d children", len(pool.idle))
+		t.Errorf("three runs in turn left %d children", len(pool.idle))
 	}
 }
 
@@ -116,7 +120,7 @@ func TestRecorder(t *testing.T) {
 		processes[e.Host-1].Step(step.Now{}, &step.Timer{}, &step.Effects{})
 		processes[0].Inspect("")
 	}
-	want := []Reach{{Block: 1, Moments: []Moment{{Host: 1, At: 2 * time.Second, Sends: 2, Commits: 1}}}, {Block: 2}}
+	want := []Reach{{Block: 1, Steps: 1, Moments: []Moment{{Host: 1, At: 2 * time.Second, Sends: 2, Commits: 1}}}, {Block: 2}}
 	if got := r.reached(); !reflect.DeepEqual(got, want) || !reflect.DeepEqual(r.setup, []int{0}) {
 		t.Errorf("want %+v and block 0 in the setup, got %+v and %v", want, got, r.setup)
 	}

@@ -12,6 +12,7 @@ import (
 // Reach says that a run has executed a block.
 type Reach struct {
 	Block int
+	Steps int // of honest hosts that did so, as far as Moments is a sample of them
 
 	// Moments is a sample of the steps of honest hosts that did so, evenly spread. One of the quiescent period is included only if
 	// there is no earlier one. Code that runs outside a step, as for an inspection or a job, has none.
@@ -110,7 +111,7 @@ func (r *recorder) credit(block int, m *Moment) {
 func (r *recorder) reached() (list []Reach) {
 	for block, s := range r.samples {
 		if s != nil {
-			list = append(list, Reach{Block: block, Moments: s.moments})
+			list = append(list, Reach{Block: block, Steps: s.offered, Moments: s.moments})
 		}
 	}
 	return list

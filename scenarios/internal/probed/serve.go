@@ -20,7 +20,8 @@ const ChildPackage = "./scenarios/internal/probed/child"
 type Request struct {
 	Plan              []byte
 	Limits            scenarios.Limits
-	Blocks, Functions int // the numbers of probes in the build
+	Blocks, Functions int  // the numbers of probes in the build
+	Brief             bool // if the run passes, its Result has no Plan, and its Record only Outcome, Events and Nodes
 }
 
 // Result describes a run.
@@ -37,7 +38,14 @@ type Result struct {
 type reply struct {
 	Result
 	RecordText []byte
+	Passed     *passedRun // in its place
 	Error      string
+}
+
+// passedRun is what a brief request learns of a run that has passed. To send the whole record would take a fifth of a small run's time.
+type passedRun struct {
+	Events uint64
+	Nodes  int
 }
 
 // Run runs a plan in this process, in which no other run may be in progress.
@@ -49,7 +57,7 @@ func Run(q Request) (*Result, error) {
 	}
 	clear(probe.Functions[:q.Functions])
 	r := &recorder{flags: probe.Blocks[:q.Blocks], calm: plan.Plan.Calm, samples: make([]*sample, q.Blocks)}
-	set := scenarios.Settings{Limits: q.Limits, NoHashes: true}
+	set := scenarios.Settings{Limits: q.Limits, NoHashes: true, Brief: q.Brief}
 	if q.Blocks > 0 {
 		set.Observe = r
 	}
@@ -91,6 +99,9 @@ func answer(q Request) reply {
 	result, err := Run(q)
 	if err != nil {
 		return reply{Error: err.Error()}
+	}
+	if rec := result.Record; q.Brief && rec.Outcome == results.Pass {
+		return reply{Result: *result, Passed: &passedRun{rec.Events, rec.Nodes}}
 	}
 	record, err := result.Record.JSON()
 	if err != nil {

@@ -55,6 +55,9 @@ type Options struct {
 	Again  func(ctx context.Context, seed uint64, r search.Recipe) (digest string, err error)
 	Line   func(seed uint64, r search.Recipe) string
 
+	// DirectedLine is Line for a run of the directed search, whose generator may be another. If it is nil, the command replays the plan.
+	DirectedLine func(*search.DirectedRun) string
+
 	// Before, if set, returns an earlier build with which passing runs are compared. If there is no such build, it returns nil,
 	// and may give the reason as a NoEarlierBuild.
 	Before func(context.Context) (*search.Predecessor, error)

@@ -41,6 +41,9 @@ func (r *runner) buildProbes() error {
 	defer cancel()
 	seed := sim.Seed(r.report.sweepSeed()).Stream("ci/directed").Uint64()>>12 + 1
 	swarm := search.Swarm{Seed: seed, Nodes: r.Nodes, Generator: search.DefaultGenerator, Against: r.Against}
+	if r.Since != "" {
+		swarm.Generator = search.NewestGenerator
+	}
 	d, err := search.NewDirector(ctx, search.DirectedOptions{Swarm: swarm, Since: r.Since, Corpus: r.Corpus, Jobs: r.Jobs, Say: r.say})
 	explain := r.notDirected
 	if r.Since == "" {
@@ -114,7 +117,7 @@ func (r *runner) directed() error {
 	o := search.DirectedSearch{Runs: r.Runs, Limits: r.limits()}
 	o.Limits.MaxWall, o.Limits.MaxWallFailed = r.time.runLimit(), r.time.failedRunLimit()
 	if r.Budget > 0 { // otherwise the runs must not depend on the number of cores
-		o.Ahead = 4 * r.Jobs
+		o.Ahead = r.director.AheadPerJob() * r.Jobs
 	}
 	o.Found = func(run *search.DirectedRun) bool {
 		err = r.directedFound(run)
@@ -156,8 +159,8 @@ func (r *runner) directedFound(run *search.DirectedRun) error {
 		return nil
 	}
 	f := &Find{Outcome: results.Fail, Phase: directedPhase, Run: run.Name, Why: rec.Why, Runs: r.started + run.Number + 1}
-	if run.Recipe != nil && r.Line != nil {
-		f.Line = r.Line(run.SweepSeed, run.Recipe)
+	if run.Recipe != nil && r.DirectedLine != nil {
+		f.Line = r.DirectedLine(run)
 	}
 	_, err := r.addFinding(kinds, f, scenario, rec.Seed, run.Plan, rec)
 	return err

@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// The most places of unreached lines in each output.
+// The most places of unreached lines, and the most untested expressions, in each output.
 const (
 	unreachedInTerminal = 20
 	unreachedInSummary  = 200
@@ -40,9 +40,16 @@ func (r *Report) directedText() string {
 	case !r.hasChange():
 		return results.Row("corpus  ", r.Directed.RunsText())
 	}
-	text := results.Row("search  ", "directed, "+r.Directed.RunsText()) + results.Row("lines   ", r.linesText())
+	text := results.Row("search  ", "directed, "+r.Directed.RunsText())
+	if shares := r.Directed.SharesText(); shares != "" {
+		text += results.Row("effort  ", shares)
+	}
+	text += results.Row("lines   ", r.linesText())
 	for _, place := range r.Directed.UnreachedText(unreachedInTerminal) {
 		text += "not run " + place + "\n"
+	}
+	for _, gap := range r.Directed.UntestedText(unreachedInTerminal) {
+		text += results.Row("gap     ", gap)
 	}
 	return text
 }
@@ -64,6 +71,27 @@ func (r *Report) writeUnreached(b *strings.Builder) {
 	b.WriteString("\n## Changed lines that no run reached\n\n")
 	for _, place := range r.Directed.UnreachedText(unreachedInSummary) {
 		fmt.Fprintf(b, "- %s\n", codeSpan(place))
+	}
+}
+
+// writeUntested lists the changed expressions that have run, but not with every outcome or not with a difference.
+func (r *Report) writeUntested(b *strings.Builder) {
+	if !r.hasChange() {
+		return
+	}
+	all := r.Directed.Untested()
+	if len(all) == 0 {
+		return
+	}
+	b.WriteString("\n## Changed conditions and values that were not fully tested\n\n")
+	if !r.Shard.whole() {
+		b.WriteString("Another shard may have tested them.\n\n")
+	}
+	for _, u := range all[:min(len(all), unreachedInSummary)] {
+		fmt.Fprintf(b, "- %s: %s %s\n", codeSpan(u.Place()), codeSpan(u.Text), u.Gap())
+	}
+	if more := len(all) - unreachedInSummary; more > 0 {
+		fmt.Fprintf(b, "- and %d more\n", more)
 	}
 }
 

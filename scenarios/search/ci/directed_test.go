@@ -62,6 +62,20 @@ func TestUnreachedLinesAreReported(t *testing.T) {
 	}
 }
 
+func TestUntestedConditionsAreReported(t *testing.T) {
+	file := search.ChangedFile{Name: "node/boot.go", Lines: []int{7}}
+	file.Expressions = []search.ChangedExpression{{Line: 7, Text: "a || *b", Condition: true, NeverDiffered: true}, {Line: 7, Text: "tested"}}
+	r := &Report{Directed: &search.DirectedSummary{Runs: 1, Tally: map[results.Outcome]int{results.Pass: 1}, Lines: 1, Files: []search.ChangedFile{file}}}
+	for text, want := range map[string]string{
+		r.Text():     "gap     node/boot.go:7: `a || *b` never differed from the old condition\n",
+		r.Markdown(): "- `node/boot.go:7`: `a || *b` never differed from the old condition\n",
+	} {
+		if !strings.Contains(text, want) || strings.Contains(text, "`tested`") || r.Outcome() != results.Pass {
+			t.Errorf("want %q in\n%s", want, text)
+		}
+	}
+}
+
 func TestWithoutACloneTheSearchIsNotDirected(t *testing.T) {
 	t.Chdir(t.TempDir())
 	var said []string

@@ -28,6 +28,7 @@ func (r *Report) Markdown() string {
 	}
 	r.writeNotPassed(&b)
 	r.writeUnreached(&b)
+	r.writeUntested(&b)
 	r.performance.markdown(&b)
 	r.writeNotes(&b)
 	for i, f := range r.Finds {

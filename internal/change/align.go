@@ -324,7 +324,7 @@ func writesOf(s ast.Stmt) (list []write) {
 	case *ast.IncDecStmt:
 		return []write{{target: s.X, operator: s.Tok.String()}}
 	case *ast.AssignStmt:
-		for i, value := range s.Rhs {
+		for i, value := range s.Rhs[:min(len(s.Rhs), len(s.Lhs))] { // the old code need not compile
 			list = append(list, write{s.Lhs[i], s.Tok.String(), value})
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"go/ast"
 	"slices"
+	"unicode"
 
 	"github.com/lifegraph-os/lgos-sim/internal/change/probe"
 )
@@ -100,6 +101,9 @@ func (f *file) with(list []insertion) (text []byte) {
 	done := 0
 	for _, x := range list {
 		text = append(text, f.text[done:x.at]...)
+		if joinsWord := unicode.IsLetter(rune(text[len(text)-1])) && unicode.IsLetter(rune(x.text[0])); joinsWord { // as after the keyword in if(x)
+			text = append(text, ' ')
+		}
 		if x.placed != nil {
 			*x.placed = span{len(text), len(text) + len(x.text)}
 		}

@@ -125,7 +125,7 @@ func bisection() Scenario {
 // tamperers has Byzantine nodes in every part that signs messages: workers, a requester and a voter.
 // It covers SEC-2, SEC-3, TASK-3, I15, I23, I25.
 func tamperers() Scenario {
-	s := withFourVoters("tamperers", "Workers, a requester and a beacon alter single fields of their messages, and sign them. Tasks must get right results, and writes must become final.",
+	s := withFourVoters("tamperers", "Nodes sign messages with one altered field. Tasks must get right results, and writes must become final.",
 		&Liar{Spec: &byzantine.Tamperer{}})
 	s.Nodes, s.Waive = 20, []Waiver{{Checker: "linearizability", Why: "the scenario makes no quorum read"}}
 	s = withGroups(s, Group{Name: "requesters", Count: 5, Role: "member", Device: "laptop"}, Group{Name: "workers", Count: 4, Role: "member", Device: "laptop"},

@@ -22,11 +22,12 @@ const FocusedVersion = 6
 // focusedDraft is a focused scenario in the making.
 type focusedDraft struct {
 	*draft
-	theme      *theme
-	patterns   []pattern
-	focus      *workload.Focus
-	adminOneIn int                    // of the further people
-	finish     []func(*spec.Scenario) // what the theme does once the hosts are known
+	theme           *theme
+	patterns        []pattern
+	focus           *workload.Focus
+	usesApplication bool
+	adminOneIn      int                    // of the further people
+	finish          []func(*spec.Scenario) // what the theme does once the hosts are known
 }
 
 // Focused generates a run of a theme, which must be one of Themes. It also returns the names of the run's patterns.

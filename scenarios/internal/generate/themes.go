@@ -75,11 +75,11 @@ func themes() []theme {
 		application("goals", "goals"),
 		application("learn", "learn"),
 		application("editor", "editor"),
-		{name: "coediting", add: onOneOf("coediting")},
+		{name: "coediting", add: inApplication("coediting")},
 		subscription,
 		application("links", "links", "links", "chat"),
 		{name: "trash", add: (*focusedDraft).trash, strategies: words("withholder")},
-		{name: "calls", add: onOneOf("calls"), faults: words("lossy reorder duplicate")},
+		{name: "calls", add: inApplication("calls"), faults: words("lossy reorder duplicate")},
 		{name: "agents", add: (*focusedDraft).agents, requests: words("run_agent")},
 		{name: "files", add: (*focusedDraft).files, faults: words("full-disk slow lossy tab-crash bad-disk")},
 
@@ -144,7 +144,7 @@ func inApplication(subjects ...string) func(*focusedDraft) {
 	return func(x *focusedDraft) {
 		x.workOn(subjects...)
 		x.focus.Operations = x.Int("moves", 6, 16) // each makes several requests
-		x.adminOneIn = 2
+		x.usesApplication, x.adminOneIn = true, 2
 	}
 }
 
@@ -203,7 +203,7 @@ func (x *focusedDraft) grants() {
 }
 
 func (x *focusedDraft) rooms() {
-	x.workOn("rooms", "rooms", "rooms")
+	inApplication("rooms", "rooms", "rooms")(x)
 	if x.OneIn("changes of rights", 2) {
 		x.workOn("rights")
 	}

@@ -120,8 +120,8 @@ func (s *screen) filter(e *sim.Event) *sim.Event {
 	h := &s.hosts[e.Host]
 	if e.Kind == sim.OnBoot {
 		*h = screenedHost{}
-		if launched := s.truth.Host(e.Host).Launched; launched != nil {
-			h.blocked, h.uncredited = launched(e.Life).File == nil, map[step.Conn]int{}
+		if host := s.truth.Host(e.Host); host.Launched != nil {
+			h.blocked, h.uncredited = truth.IsBlockedIn(host, e.Life), map[step.Conn]int{}
 		}
 	}
 	if h.uncredited != nil && e.Kind&(sim.OnBoot|sim.OnCommit) != 0 {

@@ -11,9 +11,12 @@ import (
 // An honest host is retired while its release does not know the upgrade of one of its spaces, or is still below the minimum
 // version after Rollout.RetiredAt. It goes on running, and every safety property applies to it. But it refuses new operations,
 // or its peers refuse its links, so it is outside the core.
+//
+// A host is also retired for a boot in which its launcher starts no node, since it then serves nobody although no fault is open.
+// The rollout checker verifies that the launcher had no release to start, and that it goes on looking for one.
 
 // SkipRetired is the reason to skip a check that needs a retired host to take part.
-const SkipRetired = "host below the minimum version, or that of an upgrade"
+const SkipRetired = "host below the minimum version or that of an upgrade, or with no release to run"
 
 // retirements is the part of the ground truth that follows from the events so far.
 type retirements struct {
@@ -64,7 +67,7 @@ func (t Index) review(h sim.HostID, at time.Duration) {
 	}
 	leftBehind := slices.ContainsFunc(host.Spaces, t.IsUpgraded) && t.LacksUpgrades(h, r.lives[h])
 	belowMinimum := r.minimumHolds && !Speaks(host, t.Rollout.Minimum, r.lives[h])
-	switch retired := leftBehind || belowMinimum; {
+	switch retired := leftBehind || belowMinimum || IsBlockedIn(host, r.lives[h]); {
 	case retired == t.IsRetired(h):
 	case retired:
 		r.periods[h] = append(r.periods[h], Pause{at, Forever})

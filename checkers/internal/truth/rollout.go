@@ -35,6 +35,9 @@ type Launch struct {
 	Minimum uint8  // the node refuses links to releases below this
 }
 
+// IsBlockedIn reports whether a host's launcher started no node in a boot.
+func IsBlockedIn(h *Host, life uint32) bool { return h.Launched != nil && h.Launched(life).File == nil }
+
 // MinimumCut is the kind of the entry in Truth.Faults that stands for the partition that a minimum version causes. The
 // plan has no such window.
 const MinimumCut = "minimum-version"

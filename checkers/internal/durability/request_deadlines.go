@@ -35,7 +35,10 @@ func (d *Checker) checkLatency(end sim.End) {
 // and has an excuse.
 func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, end sim.End) {
 	now := end.At
-	due := min(d.firstAttemptDeadline(r, p, now), d.calmDeadline(r, p, now), d.retryDeadline(r, p, now))
+	due := d.operationDeadline(r, p, now)
+	if sequel := d.savedSequel(r); sequel != nil { // the reply waits for both, and a neighbour may have had room for only one
+		due = max(due, d.operationDeadline(r, sequel, now))
+	}
 	var excuse *report.Excuse
 	switch {
 	case !d.canBeDurable(r.Space):
@@ -66,6 +69,22 @@ func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, end sim.End) {
 		property.FailUnless(excuse, v.Want("within %v", allowed).Got("%s", got),
 			"request %d (%s), which host %d accepted at %v, did not become durable in time", r.ID, r.Kind, r.Host, r.RepliedAt)
 	}
+}
+
+// savedSequel returns the second operation of a request if its author has saved one, or nil.
+func (d *Checker) savedSequel(r *model.Request) *trackedOp {
+	if r.Sequel == nil {
+		return nil
+	}
+	if p := d.tracked[r.Sequel.ID]; p != nil && p.saved > 0 {
+		return p
+	}
+	return nil
+}
+
+// operationDeadline returns the earliest deadline that applies to one operation of a request, or truth.Forever.
+func (d *Checker) operationDeadline(r *model.Request, p *trackedOp, now time.Duration) time.Duration {
+	return min(d.firstAttemptDeadline(r, p, now), d.calmDeadline(r, p, now), d.retryDeadline(r, p, now))
 }
 
 // firstAttemptDeadline allows one attempt if it had to succeed, whichever neighbours the author asked. Like the other

@@ -76,9 +76,9 @@ func (d *Checker) checkRetirements(v sim.View) {
 }
 
 // impliedReceipt returns a beacon's receipt for a later operation of the same host, if it has given none for p itself. given is
-// the index of that one, or -1. A beacon evicts nothing, so it vouches for ancestors too. It must really have the operation.
+// the index of that one, or -1. A beacon evicts nothing, so it vouches for ancestors too. It must really have had the operation.
 func (d *Checker) impliedReceipt(p *trackedOp, beacon sim.HostID, given int) (x receipt, ok bool) {
-	if given >= 0 || !p.safe.Has(int(beacon)) || !d.wasPlacedOn(p, beacon) {
+	if given >= 0 || !d.wasPlacedOn(p, beacon) {
 		return x, false
 	}
 	for _, later := range d.authored[p.number+1:] {
@@ -86,7 +86,7 @@ func (d *Checker) impliedReceipt(p *trackedOp, beacon sim.HostID, given int) (x 
 			continue
 		}
 		for _, r := range slices.Concat(later.receipts, later.holders) {
-			if r.host == beacon && r.to == p.op.Host {
+			if r.host == beacon && r.to == p.op.Host && p.wasSafeSince(beacon, r.at) {
 				return r, true
 			}
 		}

@@ -65,26 +65,20 @@ func (d *Checker) onBoot(h sim.HostID, in *step.Boot) {
 	}
 }
 
-// forgetUndoneCopies handles the first boot after a restore. Only what the backup has is still safe on that host.
-func (d *Checker) forgetUndoneCopies(e *sim.Event) {
-	if !d.History.Truth.RestoreUndid(e.Host, d.bootedAt[e.Host], e.Key.At, e.Key.At) {
+// forgetLostCopies handles a boot that the history has recorded. If a fault has wiped, restored or damaged the disk since the
+// previous boot, only what this boot can find is still safe there. Without such a fault a missing copy stays owed.
+func (d *Checker) forgetLostCopies(e *sim.Event, previousBoot time.Duration) {
+	h, now := e.Host, e.Key.At
+	isLost := now > 0 && d.History.DiskLostAt[h] == now
+	isAltered := d.History.Truth.RestoreUndid(h, previousBoot, now, now) || d.History.Truth.DiskDamaged(h, previousBoot, now)
+	if !isLost && !isAltered {
 		return
 	}
-	kept := d.scanDisk(e.Input.(*step.Boot).Disk)
 	for _, p := range d.authored {
-		if !kept.Has(p.number) {
-			p.safe.Remove(int(e.Host))
+		isKept := !isLost && d.History.OnDiskSinceBoot(h, p.op)
+		if p.safe.Has(int(h)) && !isKept {
+			p.loseCopy(h, now)
 		}
-	}
-}
-
-// forgetLostCopies handles a boot that the history has recorded. Nothing is safe any more on a disk that it found empty.
-func (d *Checker) forgetLostCopies(e *sim.Event) {
-	if e.Key.At == 0 || d.History.DiskLostAt[e.Host] != e.Key.At {
-		return
-	}
-	for _, p := range d.authored {
-		p.safe.Remove(int(e.Host))
 	}
 }
 

@@ -135,11 +135,10 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.disks[e.Host] = nil
 		d.hosts[e.Host] = hostState{}
 	case sim.OnBoot:
-		d.forgetUndoneCopies(e)
+		d.forgetLostCopies(e, d.bootedAt[e.Host])
 		d.bootedAt[e.Host] = e.Key.At
 		d.disks[e.Host] = nil
 		d.hosts[e.Host] = hostState{}
-		d.forgetLostCopies(e)
 		d.onEstimate(e, e.Input.(*step.Boot).Storage)
 		d.onBoot(e.Host, e.Input.(*step.Boot))
 	case sim.OnReply:

@@ -180,9 +180,25 @@ func (d *Checker) lacking(h sim.HostID, s *truth.Space, before time.Duration) (o
 }
 
 // isLostFor reports whether faults have taken a durable operation from its holders, and neither an owner nor its beacons have a copy.
+// The same goes for one whose ancestor was taken, because no host can apply it or pass it on.
 func (d *Checker) isLostFor(owner sim.HostID, beacons []sim.HostID, x *trackedOp, v sim.View) bool {
-	hasCopy := func(h sim.HostID) bool { return x.safe.Has(int(h)) }
-	return !hasCopy(owner) && !slices.ContainsFunc(beacons, hasCopy) && d.excuseForLoss(x, v) != nil
+	if d.excuseForLoss(x, v) == nil {
+		return false
+	}
+	hasNoCopy := func(p *trackedOp) bool {
+		hasCopy := func(h sim.HostID) bool { return p.safe.Has(int(h)) }
+		return !hasCopy(owner) && !slices.ContainsFunc(beacons, hasCopy)
+	}
+	if hasNoCopy(x) {
+		return true
+	}
+	if !d.History.Resolve(x.op) || x.op.Index < 0 {
+		return false
+	}
+	return slices.ContainsFunc(x.op.Space.PastOf(x.op).Members(), func(i int) bool {
+		ancestor := d.tracked[x.op.Space.Ops[i].ID]
+		return ancestor != nil && len(ancestor.lostAt) > 0 && hasNoCopy(ancestor)
+	})
 }
 
 // isCutOff reports whether an operation is only on hosts that are neither reachable nor among some beacons. It has then become

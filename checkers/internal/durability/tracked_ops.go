@@ -30,6 +30,23 @@ type trackedOp struct {
 	event          string                       // in which it was reported as durable
 
 	askedToKeep container.Bitset // the hosts that any peer asked for a receipt, which pins their copies
+
+	lostAt map[sim.HostID]time.Duration // the last boot of each host that found its safe copy taken by a fault
+}
+
+// loseCopy records that a host has booted without its safe copy.
+func (p *trackedOp) loseCopy(h sim.HostID, boot time.Duration) {
+	if p.lostAt == nil {
+		p.lostAt = map[sim.HostID]time.Duration{}
+	}
+	p.safe.Remove(int(h))
+	p.lostAt[h] = boot
+}
+
+// wasSafeSince reports whether a host has had a safe copy since a time. An author rightly counts a receipt whose copy a fault
+// took while it waited for the others.
+func (p *trackedOp) wasSafeSince(h sim.HostID, since time.Duration) bool {
+	return p.safe.Has(int(h)) || p.lostAt[h] > since
 }
 
 // receipt records that a host told another that it has strictly committed an operation.
@@ -64,7 +81,7 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 		case !d.History.Truth.Host(h).Honest:
 			d.props.genuineReceipts.Skip("receipt of a Byzantine host")
 			p.holders = append(p.holders, receipt{host: h})
-		case given < 0 && p.safe.Has(int(h)) && d.crashedAt[h] >= p.op.At: // it crashed between sending the receipt and noting it
+		case given < 0 && p.wasSafeSince(h, p.op.At) && d.crashedAt[h] >= p.op.At: // it crashed between sending the receipt and noting it
 			d.props.genuineReceipts.Skip(skipHostDown)
 			p.holders = append(p.holders, receipt{host: h, at: e.Key.At})
 		case given < 0:

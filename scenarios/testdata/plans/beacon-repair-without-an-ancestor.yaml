@@ -1,0 +1,81 @@
+# durability: damaged disks keep an operation, but all lose one of its ancestors. No host can apply it, or pass it on to a beacon.
+lgos-sim-plan: 1
+seed: 1330917677050460
+nodes: 6
+hosts: 1,3-5
+device: ""
+scenario:
+  name: generated
+  about: The disks of an author and two beacons are damaged while the third beacon is down.
+  nodes: 6
+  duration: 30s
+  sample: 15s
+  network:
+    kind: fixed
+    latency: 40ms
+  spaces:
+    - project
+  groups:
+    - name: owners
+      count: 1
+      all: true
+      role: owner
+      device: laptop
+    - name: people
+      count: 1
+      all: true
+      role: member
+      device: phone
+      index: true
+    - name: beacons
+      count: 2
+      all: true
+      beacon: true
+    - name: reserve
+      count: 1
+      all: true
+      beacon: true
+    - name: failing
+      count: 1
+      all: true
+      beacon: true
+  node:
+    kernel: 6
+  durable: 1e-12
+  waive:
+    - checker: compute
+      why: shrunk to what makes durability fail
+    - checker: durability
+      why: shrunk to what makes durability fail
+    - checker: linearizability
+      why: shrunk to what makes durability fail
+    - checker: kept
+      why: shrunk to what makes durability fail
+    - checker: secret
+      why: shrunk to what makes durability fail
+    - checker: gone
+      why: shrunk to what makes durability fail
+  durable_why: the plan was shrunk for another failure
+  searchable: true
+  placements:
+    - space: project
+      "on":
+        - beacons
+        - failing
+      beacons: 3
+      spares:
+        - reserve
+      silence: 7.871s
+  charters:
+    - space: project
+      sealed: shared
+      retention: 1m0s
+plan: |
+  calm 20.5s
+  end 1m31.538s
+  sample 1m30s
+  script 3 focus identity=767b7c9e4ff4cba25d7aac288da14b946586f50065fbc074bb128ec135ef8f3e space=3ed8bf1039b224a228503fdcd36fa1796e292eb02e885305254529de9b404640 subjects=values users="81f117fa60f9259b355f3ed4c5e6153df4c973bbd79ebaf224273fdad9ab1b3d 6bf03d6b00113d8d537f9a1cb65bf8c88556543585f0543110a8255722de43d2" taste=6481356593863562297 role=owner release=6 first=yes device=yes canaries=yes final=0.1 views=13.271s times="3s 5s 11s 12s 14s" searchable=yes
+  fault power-loss 9.184s 19.592s hosts=4
+  fault bad-disk 16.347s 16.949s hosts=1 records=1 are=torn
+  fault bad-disk 16.163s 16.653s hosts=3 records=0.5 prefix=op/ are=torn
+  fault bad-disk 16.235s 16.998s hosts=5 records=0.3

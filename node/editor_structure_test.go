@@ -379,6 +379,35 @@ func TestOlderNodesLoseNothing(t *testing.T) {
 	expect("c q(a) y", "a xy c")
 }
 
+// TestSplitRevealsNoDeletedText has Cat's older node type around the capitals that a deletion conceals. Z is in a second block.
+func TestSplitRevealsNoDeletedText(t *testing.T) {
+	w := newWritersOf(t, wire.V5, wire.V5, wire.V4)
+	for _, c := range []struct {
+		at          int
+		want, older string // the older node shows all text that is not deleted in the body
+	}{
+		{at: 1, want: "a 123 d", older: "a W1X2Y3Z d"},
+		{at: 2, want: "a1 23 d", older: "aW1X 23Z d"},
+		{at: 3, want: "a12 3 d", older: "aW1X2Y 3Z d"},
+		{at: 4, want: "a123 _ d", older: "aW1X2Y3 Z d"},
+	} {
+		w.create(paragraph("a"), paragraph("b"), paragraph("c"), paragraph("d"))
+		w.do(ann, "delete", "b", object{"last": "c"})
+		w.append(bob, "b", "WXY")
+		w.append(bob, "c", "Z")
+		w.sync()
+		w.do(cat, "type", "aWXYZ", object{"at": 4, "text": "3"})
+		w.do(cat, "type", "aWXY3Z", object{"at": 3, "text": "2"})
+		w.do(cat, "type", "aWX2Y3Z", object{"at": 2, "text": "1"})
+		w.sync()
+		w.do(ann, "split", "a123", object{"at": c.at})
+		w.sync()
+		if w.shown(bob) != c.want || w.shown(cat) != c.older {
+			t.Errorf("split at %d: want %s and, on the older node, %s; got %s and %s", c.at, c.want, c.older, w.shown(bob), w.shown(cat))
+		}
+	}
+}
+
 // TestPolicyForTheBodyStillPermitsMerges uses a grant as one would write it for schema 4, which records no changes.
 func TestPolicyForTheBodyStillPermitsMerges(t *testing.T) {
 	w := newWriters(t)

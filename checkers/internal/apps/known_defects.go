@@ -47,6 +47,19 @@ func (o *ProjectionOracle) withCause(v report.Violation, i int, r *model.Request
 	return Blame(o.invariants[i], v, missed)
 }
 
+// EffectDefect returns the known defect of the host's release that explains the wrong effect of a write, or nil.
+type EffectDefect func(before, after *Scene, f Values, o *model.Operation) *truth.KnownGap
+
+// defectOfEffect returns the known defect that explains why a signed operation does not do what its request asks, or nil.
+func (o *ProjectionOracle) defectOfEffect(r *model.Request, before, after *Scene, signed *model.Operation) *truth.KnownGap {
+	defect := o.history.DefectOfSecondCopies(r.Host, r.Life, r.Space)
+	find := o.spec.Writes[r.Kind].Defect
+	if defect != nil || find == nil {
+		return defect
+	}
+	return find(before, after, As[Values](r.Body), signed)
+}
+
 // deniedForLostWrite returns the known defect of a released build whose denial would have been right if its uncommitted writes
 // had been stored, or nil.
 func (o *ProjectionOracle) deniedForLostWrite(r *model.Request, s Scene) *truth.KnownGap {

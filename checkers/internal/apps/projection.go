@@ -55,6 +55,7 @@ type WriteSpec struct {
 	// returns "". At least one of the two is required.
 	Says   Expectation
 	Effect func(before, after *Scene, f Values, o *model.Operation) string
+	Defect EffectDefect // may be nil
 
 	ByService bool // see Request
 }

@@ -177,6 +177,7 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 		result.Limits, result.Release = s.Limits, s.Release
 		o.Requests.Check()
 		if why := w.Effect(s, result, f, signed); why != "" {
+			where = where.Known(o.defectOfEffect(r, s, result, signed))
 			o.Requests.Fail(where.Ops(signed.ID), "host %d signed operation %s for request %d (%s), but %s", r.Host, signed, r.ID, r.Kind, why)
 		}
 	}

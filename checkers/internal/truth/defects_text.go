@@ -11,7 +11,18 @@ const RepeatsInsertions Gap = "repeats-insertions"
 // ShowsSecondCopies is a defect of the views of a document that several devices have rewritten.
 const ShowsSecondCopies Gap = "shows-second-copies"
 
+// SplitRevealsText is a defect of apply_block_op in text that was typed into a deleted block.
+const SplitRevealsText Gap = "split-reveals-text"
+
 func textDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V03, released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: SplitRevealsText, Build: build, FixedIn: "after " + released.V06,
+			What:       "reveals a deleted block's text when it splits what an older or Byzantine node has typed into that block",
+			Properties: []string{"convergence/editor-requests"},
+			Instead:    "All replicas show the same blocks.",
+		})
+	}
 	for _, build := range []string{released.V04, released.V05} {
 		rows = append(rows, KnownGap{
 			Gap: ShowsSecondCopies, Build: build, FixedIn: released.V06,

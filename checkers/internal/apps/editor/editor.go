@@ -168,6 +168,7 @@ func writes() map[string]apps.WriteSpec {
 			},
 			Required: blockOp, Optional: with(details, apps.Fields{"branch": id, "target": id}),
 			Names: names{"document": {"Document"}, "branch": {"Branch"}, "target": nil}, Denial: badBlockOp, Effect: edited,
+			Defect: splitDefect,
 		},
 		"suggest_block_op": {
 			About:    "Proposes an edit of a block, which is hidden until it is accepted.",
@@ -177,6 +178,7 @@ func writes() map[string]apps.WriteSpec {
 			Names:    inDocument,
 			Denial:   badBlockOp,
 			Effect:   edited,
+			Defect:   splitDefect,
 		},
 		"undo_edit": toggling(undo).Described("Takes back edits of the user's own, by default the newest. Needs release 5.", nil),
 		"redo_edit": toggling(redo).Described("Makes undone edits count again, by default those of the last undo. Needs release 5.", nil),

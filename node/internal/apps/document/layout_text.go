@@ -152,6 +152,34 @@ func (r reading) overflow(s *segment, x *Segment) (runs []Run) {
 	return runs
 }
 
+// ConcealedAfter returns the text that a marker at a point of a leaf would reveal, in ascending order. There is some only if the
+// point is in a deleted segment, of which the leaf has just the overflow. The body must be that of WithText.
+func (l *Layout) ConcealedAfter(body *crdt.Text, leaf *Block, point Run) (concealed []Run) {
+	if point.From <= point.Segment.To {
+		return nil
+	}
+	r, s := reading{Layout: l, body: body}, l.elements[point.Segment.ID].segment
+	at, end := point.From, 0
+	for _, next := range l.segments[s.index+1 : l.endOfOverflow(s)] {
+		if end < at {
+			_, end = r.bounds(next)
+		}
+	}
+	for _, shown := range leaf.Runs {
+		if shown.To <= at || shown.From >= end {
+			continue
+		}
+		if at < shown.From {
+			concealed = append(concealed, Run{From: at, To: shown.From})
+		}
+		at = shown.To
+	}
+	if at < end {
+		concealed = append(concealed, Run{From: at, To: end})
+	}
+	return concealed
+}
+
 // isTentative reports whether it depends on texts whether a leaf is shown.
 func (e *element) isTentative() bool {
 	return !e.kept && (e.needsText || e.made.undone || e.made.first != nil)

@@ -110,6 +110,7 @@ type blockEdit struct {
 	body  *crdt.Text
 	block *document.Block
 
+	layout  *document.Layout
 	history *document.History
 	records bool // the operation records its changes
 	changes []document.Change
@@ -130,7 +131,7 @@ func edit(s *kit.Space, a kit.Args, d *kit.Draft, l line, onlyText bool, draft f
 	e.records = slices.Contains(laterOps(), a.Text("op")) || mayRecord(s, d.Kind, l.document)
 	shown, describe := l.shown(s)
 	layout, id := shown.Layout(s.Graph, describe), op.Element(a.Bytes("block"))
-	e.history = layout.History
+	e.layout, e.history = layout, layout.History
 	run := func(block *document.Block, body *crdt.Text) {
 		e.block = block
 		e.body = body

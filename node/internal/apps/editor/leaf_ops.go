@@ -224,8 +224,27 @@ func (e *blockEdit) split() error {
 	e.record(document.Change{
 		Action: document.Create, To: point.Segment.ID, Before: atEnd, Data: e.signature("split", e.body.Cursor(uint32(point.From)), right),
 	})
-	return e.patch(crdt.Patch{Pos: point.From, Insert: document.Terminator + document.Marker(rest)},
-		crdt.Patch{Pos: point.From, Del: utf8.RuneCountInString(document.Terminator)})
+	position, patches := e.placeMarker(point)
+	return e.patch(append(patches,
+		crdt.Patch{Pos: position, Insert: document.Terminator + document.Marker(rest)},
+		crdt.Patch{Pos: position, Del: utf8.RuneCountInString(document.Terminator)})...)
+}
+
+// placeMarker returns where the marker of a split goes, and the deletions that must precede it.
+//
+// A leaf may show part of a deleted segment: the text that a node of schema 4 typed there after the deletion. Every reader gives a
+// new marker all the rest of its segment, also what the deletion conceals. So the marker goes behind the concealed text that
+// directly follows the point. What lies beyond more shown text cannot be passed, and is deleted.
+func (e *blockEdit) placeMarker(point document.Run) (position int, deletions []crdt.Patch) {
+	position = point.From
+	for _, r := range slices.Backward(e.layout.ConcealedAfter(e.body, e.block, point)) {
+		if r.From == point.From {
+			position = r.To
+		} else {
+			deletions = append(deletions, crdt.Patch{Pos: r.From, Del: r.To - r.From})
+		}
+	}
+	return position, deletions
 }
 
 // merge appends the block's text to the leaf before it.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -81,6 +82,17 @@ func (c *Checker) lateWorkDefect(w lateWork) *truth.KnownGap {
 // unaskedDefect returns the known defect that explains why a private task failed before all workers were asked, or nil.
 func (v *privateTasks) unaskedDefect(t *task) *truth.KnownGap {
 	return truth.GapIn(v.History.Truth.Host(t.host), v.hosts[t.host].life, truth.RedrawsFailedWorkers)
+}
+
+// closedLinkDefect returns the known defect that explains why a worker's answer was not sent, or nil.
+func (v *privateTasks) closedLinkDefect(worker sim.HostID, s *service) *truth.KnownGap {
+	host, life := v.History.Truth.Host(worker), v.hosts[worker].life
+	requester, protocol := v.History.Truth.Host(s.task.host), feature.TaskRelinking.Release()
+	relinks := truth.Speaks(host, protocol, life) && truth.Speaks(requester, protocol, s.attempt.life)
+	if relinks || v.History.Conns.Open(worker, s.heardOn) != nil {
+		return nil
+	}
+	return truth.GapIn(host, life, truth.AnswersOnClosedLink)
 }
 
 // indexDefect returns the known defect by which a settlement has taken a false index for a tie, or nil.

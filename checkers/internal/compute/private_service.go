@@ -39,6 +39,8 @@ type service struct {
 	conn   step.Conn
 	epochs []byte
 
+	heardOn step.Conn // of the requester's last message about it
+
 	lease, expires time.Duration
 	size, arrived  uint64        // of the input; arrived <= size
 	pulling        bool          // it has asked for a chunk
@@ -75,7 +77,7 @@ func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *a
 	if repeated || x.attempt == nil {
 		return
 	}
-	s := &service{attempt: x.attempt, key: k, conn: x.conn, epochs: m.Epochs, size: m.Job.Size, readyAt: truth.Forever}
+	s := &service{attempt: x.attempt, key: k, conn: x.conn, heardOn: x.conn, epochs: m.Epochs, size: m.Job.Size, readyAt: truth.Forever}
 	s.lease = time.Duration(m.Lease) * time.Millisecond
 	s.expires = e.Key.At + s.lease
 	s.arrived = uint64(len(m.Data))
@@ -147,7 +149,7 @@ func (v *privateTasks) checkNotIdle(host sim.HostID, now time.Duration) {
 			return now >= s.expires
 		default:
 			excuse := v.excuse.unwilling.If(slices.ContainsFunc(h.terms[t.space.ID], rests))
-			p.FailUnless(excuse, t.violation(from, host).Want("at once").Got("not in %v", until-from),
+			p.FailUnless(excuse, t.violation(from, host).Known(v.closedLinkDefect(host, s)).Want("at once").Got("not in %v", until-from),
 				"host %d had a whole job of task %s of host %d and nothing else to do, and neither ran it, answered nor declined", host, t, t.host)
 		}
 		return true

@@ -61,8 +61,11 @@ type suspectStart struct {
 func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn, space decode.Key, m *decode.TaskMessage) {
 	k := assignKey{v.History.Conns.Peer(e.Host, conn), m.ID}
 	x := h.assigned[k]
-	if s := h.serviceOf(k); s != nil && m.Type == "input" {
-		v.onInput(e, h, s, m)
+	if s := h.serviceOf(k); s != nil {
+		s.heardOn = conn
+		if m.Type == "input" {
+			v.onInput(e, h, s, m)
+		}
 	}
 	switch {
 	case m.Type == "assign":

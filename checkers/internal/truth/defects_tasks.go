@@ -2,8 +2,9 @@ package truth
 
 import "github.com/lifegraph-os/lgos-sim/internal/released"
 
-// The defects of private tasks in v0.2 to v0.5.
+// The defects of private tasks in v0.2 to v0.6.
 const (
+	AnswersOnClosedLink  Gap = "answers-on-closed-link"
 	DeadlinesIgnoreSleep Gap = "deadlines-ignore-sleep"
 	TasksIgnoreCredit    Gap = "tasks-ignore-credit"
 	TrustsLastIndex      Gap = "trusts-last-index"
@@ -29,6 +30,14 @@ func taskDefects() (rows []KnownGap) {
 			What:       "accepts any index for the last place of a top-k",
 			Properties: []string{"compute/task-correct-result", "compute/task-cheater-convicted"},
 			Instead:    "The scores are right.",
+		})
+	}
+	for _, build := range []string{released.V02, released.V03, released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: AnswersOnClosedLink, Build: build, FixedIn: "after " + released.V06,
+			What:       "loses a job's answer if a copy of the job arrives on a link that then closes, and it or the requester is older than node release 6",
+			Properties: []string{"compute/task-worker-serves"},
+			Instead:    "The requester assigns the job again when its lease ends.",
 		})
 	}
 	return rows

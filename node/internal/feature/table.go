@@ -107,7 +107,7 @@ var table = [count]Row{
 	MembershipViews:        {"MembershipViews", 6, op.CharterV1, "Views show final invitations, linked devices and the names of former members"},
 	EndSubscription:        {"EndSubscription", 6, op.CharterV1, "A client can end a subscription"},
 	WritesAwaitRevocations: {"WritesAwaitRevocations", 6, op.CharterV1, "Writes [wait](apps.md#writes-in-quick-succession) for their node's pending revocation"},
-	TaskRelinking:          {"TaskRelinking", 6, op.CharterV1, "A worker answers on another link if its assignment's has closed"},
+	TaskRelinking:          {"TaskRelinking", 6, op.CharterV1, "A worker answers on another link if its assignment's has closed; after v0.6, on a link of any release"},
 	References:             {"References", 6, op.CharterV1, "After v0.4, gossip only names what a receipt request carried"},
 	ChatNotifications:      {"ChatNotifications", 6, op.CharterV1, "After v0.5, a message is one [notification](apps/hub.md#events), which reading it in Chat marks as read"},
 	GoalCreators:           {"GoalCreators", 6, op.CharterV1, "After v0.5, the views of Goals show creators"},

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -82,13 +81,13 @@ func (ts *Tasks) replyNow(a *assignment, m *message) {
 }
 
 // replaceClosedLink moves an assignment to another link to its requester. A repetition may have arrived late on a link that the
-// requester has given up, and it would not ask again.
+// requester has given up, and it would not ask again. Requesters of every release accept an answer on any link to the worker.
 func (ts *Tasks) replaceClosedLink(a *assignment) {
 	if ts.cfg.Overlay.Link(a.conn) != nil {
 		return
 	}
 	for _, l := range ts.cfg.Overlay.Links() {
-		if l.Peer == a.peer && feature.TaskRelinking.InProtocol(l.Version) && l.Open(a.space.log.ID) {
+		if l.Peer == a.peer && l.Open(a.space.log.ID) {
 			a.conn = l.Conn
 		}
 	}

@@ -22,12 +22,12 @@ const FocusedVersion = 6
 // focusedDraft is a focused scenario in the making.
 type focusedDraft struct {
 	*draft
-	theme           *theme
-	patterns        []pattern
-	focus           *workload.Focus
-	usesApplication bool
-	adminOneIn      int                    // of the further people
-	finish          []func(*spec.Scenario) // what the theme does once the hosts are known
+	theme      *theme
+	patterns   []pattern
+	focus      *workload.Focus
+	hostCounts []int                  // from which the run chooses its size, unless its kinds need more
+	adminOneIn int                    // of the further people
+	finish     []func(*spec.Scenario) // what the theme does once the hosts are known
 }
 
 // Focused generates a run of a theme, which must be one of Themes. It also returns the names of the run's patterns.
@@ -40,7 +40,7 @@ func Focused(d needs.Dice, themeName string) (s spec.Scenario, patterns []string
 	}
 	strategy := t.drawStrategy(d) // before the draws, or those that need many hosts would be rare
 	for range maxDraws {
-		x := &focusedDraft{draft: newDraft(d, FocusedVersion), theme: t, patterns: drawn, adminOneIn: 3}
+		x := &focusedDraft{draft: newDraft(d, FocusedVersion), theme: t, patterns: drawn, hostCounts: []int{2, 3, 3, 3, 4, 4, 4, 5, 6}, adminOneIn: 3}
 		s, fits := x.draw(strategy)
 		if fits {
 			return s, patterns

@@ -27,21 +27,13 @@ func (x *focusedDraft) fitHosts(s *spec.Scenario) bool {
 	if excess() > 0 {
 		return false
 	}
-	hosts := needs.Pick(x, "hosts", x.hostCounts()...)
+	hosts := needs.Pick(x, "hosts", x.hostCounts...)
 	x.addPeople(s, max(x.People-1, hosts-hostsOf(s)))
 	s.Nodes = hostsOf(s)
 	if x.honestReplicas(s) < 3 { // a write could never get two receipts
 		s.Node.Receipts = 1
 	}
 	return true
-}
-
-// hostCounts returns the sizes from which a run chooses. Each user of an application costs most, since its views are checked.
-func (x *focusedDraft) hostCounts() []int {
-	if x.usesApplication {
-		return []int{2, 2, 3, 3, 3, 3, 4, 4, 5}
-	}
-	return []int{2, 3, 3, 3, 4, 4, 4, 5, 6}
 }
 
 func hostsOf(s *spec.Scenario) (hosts int) {

@@ -143,8 +143,9 @@ func onAnyValue(x *focusedDraft) { onOneOf(valueSubjects()...)(x) }
 func inApplication(subjects ...string) func(*focusedDraft) {
 	return func(x *focusedDraft) {
 		x.workOn(subjects...)
-		x.focus.Operations = x.Int("moves", 6, 16) // each makes several requests
-		x.usesApplication, x.adminOneIn = true, 2
+		x.focus.Operations = x.Int("moves", 6, 16)      // each makes several requests
+		x.hostCounts = []int{2, 2, 3, 3, 3, 3, 4, 4, 5} // checking the users' views costs most
+		x.adminOneIn = 2
 	}
 }
 
@@ -175,6 +176,9 @@ func (x *focusedDraft) graph() {
 // changeRights has users change each other's rights, while they write something whose fate shows who may.
 func (x *focusedDraft) changeRights(written string) {
 	x.workOn("rights", "rights", written)
+	x.focus.Operations = x.Int("moves", 16, 40)
+	x.hostCounts = []int{3, 4, 4, 5, 5, 6} // a dispute needs parties, and witnesses who learn of it in another order
+	x.adminOneIn = 2
 	x.sometimes(needs.Delegation, 3)
 	x.sometimes(needs.Beacons, 5)
 	if !x.OneIn("no outsider", 3) {

@@ -197,11 +197,13 @@ func (s *schedule) credit(t *directedTrial) {
 	for _, r := range x.reached {
 		source.gains[r.Block] += gainOf(r.Steps)
 	}
-	if !source.theme {
-		s.newRuns.add(x.traits)
-		for _, r := range x.reached {
-			s.reaching[r.Block].add(x.traits)
-		}
+	if source.theme {
+		source.traits.learn(x)
+		return
+	}
+	s.newRuns.add(x.traits)
+	for _, r := range x.reached {
+		s.reaching[r.Block].add(x.traits)
 	}
 }
 
@@ -226,8 +228,7 @@ func (s *schedule) choose(n int) (t *directedTrial) {
 		t = s.variation(dice, n)
 		estimate = t.parent.cost
 	case source.theme:
-		t = s.generate(s.ownSweep(), FocusedRecipe(source.name, source.next))
-		source.next++
+		t = s.focused(dice, source)
 	default:
 		t = s.broad(dice, source)
 	}
@@ -273,7 +274,7 @@ func (s *schedule) broad(dice stream, source *runSource) *directedTrial {
 	source.next++
 	explores := choice == 0 || choice == 3 && slices.Contains(s.runs, 0) // a block that no run has reached may need other runs
 	if !explores && len(like) > 0 {
-		r = s.swarm.mostSimilar(r[0], like)
+		r = s.swarm.mostSimilar(alternativesOf(r[0]), like)
 	}
 	return s.generate(s.ownSweep(), r)
 }
@@ -290,9 +291,7 @@ func (s *schedule) generate(sweep sweepOrigin, r Recipe) *directedTrial {
 		if err != nil {
 			return nil, err
 		}
-		if r.Theme() == "" {
-			x.traits = traitsOf(&scenario)
-		}
+		x.traits = traitsOf(&scenario)
 		return scenarios.NewPlan(scenario, set)
 	}}
 }

@@ -19,6 +19,8 @@ type runSource struct {
 	gains []float64 // by block: what they have achieved; see gainOf
 	next  int       // the number of its next recipe
 
+	traits themeTraits // only of a theme
+
 	share  float64 // of the time from here on
 	credit float64 // the time that it has been due, less what it has used
 }

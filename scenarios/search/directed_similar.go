@@ -95,11 +95,21 @@ func (p profile) similarity(traits []string) float64 {
 	return sum / math.Sqrt(float64(len(traits)))
 }
 
-// mostSimilar returns the alternative of a generated run that fits a profile best.
-func (w *Swarm) mostSimilar(n int, p profile) Recipe {
-	best, bestScore := Recipe{n}, 0.0
+// alternativesOf returns the recipes that may take the place of a broad run, beginning with its own.
+func alternativesOf(n int) (alternatives []Recipe) {
 	for k := range similarAlternatives {
-		r := Recipe{n + k*alternativeStride}
+		alternatives = append(alternatives, Recipe{n + k*alternativeStride})
+	}
+	return alternatives
+}
+
+// mostSimilar returns the recipe that fits a profile best, or else the first.
+func (w *Swarm) mostSimilar(alternatives []Recipe, p profile) Recipe {
+	best, bestScore := alternatives[0], 0.0
+	if len(alternatives) == 1 {
+		return best
+	}
+	for _, r := range alternatives {
 		s, _, _, err := w.make(r)
 		if err != nil {
 			continue

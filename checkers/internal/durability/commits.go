@@ -230,6 +230,9 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 // checkEviction checks that the operation evicted to make room for a user's write is not one that any host relies on
 // (REP-3, NODE-4).
 func (d *Checker) checkEviction(e *sim.Event, p *trackedOp) {
+	if d.keepsBudget(e.Host) {
+		d.hosts[e.Host].budget.hasEvicted = true
+	}
 	if p == nil || !d.History.Truth.Host(e.Host).Honest {
 		return
 	}

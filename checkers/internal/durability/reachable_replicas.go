@@ -60,6 +60,8 @@ func (p *trackedOp) source(h sim.HostID) *receiptSource {
 func (p *trackedOp) noteDeclined(h sim.HostID, at time.Duration) {
 	if w := p.source(h); w != nil {
 		w.declinedAt = at
+	} else if p != nil {
+		p.laterDeclines = append(p.laterDeclines, receipt{host: h, at: at})
 	}
 }
 

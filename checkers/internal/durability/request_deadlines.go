@@ -147,7 +147,12 @@ func (d *Checker) receiptClock(p *trackedOp, now time.Duration, peers ...sim.Hos
 		pauses = append(pauses, d.History.Truth.Pauses(peer, truth.Storage)...)
 		pauses = append(pauses, d.diskQueues[peer].stalls...)
 		if w := p.source(peer); w != nil {
-			pauses = append(pauses, d.sourcePauses(w, now)...)
+			pauses = append(pauses, d.sourcePauses(p, w, now)...)
+		}
+	}
+	for _, x := range p.laterDeclines {
+		if slices.Contains(peers, x.host) {
+			pauses = append(pauses, truth.Pause{Begin: x.at, End: x.at + d.timeToRepeat(p.op.Host)})
 		}
 	}
 	return d.History.Truth.Clock(p.op.Host, truth.Timers).Without(pauses...)
@@ -155,7 +160,7 @@ func (d *Checker) receiptClock(p *trackedOp, now time.Duration, peers ...sim.Hos
 
 // sourcePauses returns when a neighbour that was asked could give no receipt: it had no room for the request, or lacked the
 // operation's ancestors for longer than one repair takes. The delivery checker bounds the latter.
-func (d *Checker) sourcePauses(w *receiptSource, now time.Duration) []truth.Pause {
+func (d *Checker) sourcePauses(p *trackedOp, w *receiptSource, now time.Duration) []truth.Pause {
 	if w.askedAt == 0 {
 		return nil
 	}
@@ -166,7 +171,16 @@ func (d *Checker) sourcePauses(w *receiptSource, now time.Duration) []truth.Paus
 	if w.declinedAt == 0 {
 		return []truth.Pause{waiting}
 	}
-	return []truth.Pause{waiting, {Begin: w.askedAt, End: w.declinedAt + d.History.Truth.Node.Retry}}
+	return []truth.Pause{waiting, {Begin: w.askedAt, End: w.declinedAt + d.timeToRepeat(p.op.Host)}}
+}
+
+// timeToRepeat returns when an author repeats a request that got no answer. It is not told of a refusal. If round trips take
+// seconds, it cannot tell that from a queue, and may wait as long as for a request that is still under way.
+func (d *Checker) timeToRepeat(author sim.HostID) time.Duration {
+	if d.History.Conns.Stalls.HasDistantPeer(author) {
+		return d.History.Truth.Node.LongestWait
+	}
+	return d.History.Truth.Node.Retry
 }
 
 // diskQueue records when a host's commits took longer than a strict one does, because they waited for others.

@@ -48,6 +48,8 @@ type budgetState struct {
 	evicted  container.Bitset // under the present quota
 	withheld []*trackedOp     // and not written since, oldest first
 
+	hasEvicted bool // any operation under the present quota, also a Byzantine one, which is not tracked
+
 	excess, spare lasting // it is over its budget; it withholds operations from a nearly empty disk
 }
 
@@ -77,6 +79,7 @@ func (d *Checker) onEstimate(e *sim.Event, now step.Estimate) {
 	q := &d.quotas[e.Host]
 	if now.Quota == 0 || now.Quota > q.Quota {
 		d.hosts[e.Host].budget.evicted = nil
+		d.hosts[e.Host].budget.hasEvicted = false
 	}
 	if now.Quota > 0 && now.Usage > now.Quota-now.Quota/4 {
 		fell := q.Quota == 0 || now.Quota < q.Quota
@@ -210,7 +213,7 @@ func (d *Checker) onWithheld(e *sim.Event, n *step.Note) {
 // hasRoomForAncestors reports whether a host may write, in a number of bytes, the ancestors of an operation that are not safe on its
 // disk. One that has evicted operations writes no more copies under the same quota.
 func (d *Checker) hasRoomForAncestors(h sim.HostID, p *trackedOp, room int64) bool {
-	hasEvicted := d.hosts[h].budget.evicted.Count() > 0
+	hasEvicted := d.hosts[h].budget.hasEvicted
 	if !d.History.Resolve(p.op) || p.op.Index < 0 { // its ancestors are not known yet
 		return !hasEvicted
 	}
@@ -346,7 +349,7 @@ func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
 		if used <= budget {
 			victim = ""
 		}
-		if len(k.withheld) > 0 && k.evicted == nil && q.Usage+recordBytes(k.withheld[0]) < q.Quota/4 {
+		if len(k.withheld) > 0 && !k.hasEvicted && q.Usage+recordBytes(k.withheld[0]) < q.Quota/4 {
 			waiting = k.withheld[0].op.String()
 		}
 		over, spare := k.excess.holds(victim, at), k.spare.holds(waiting, at)

@@ -23,6 +23,7 @@ type trackedOp struct {
 	counted        []sim.HostID                 // hosts whose receipts reached the author
 	saved          time.Duration                // when the author reported it as saved; 0 until then
 	receiptSources []receiptSource              // at that time
+	laterDeclines  []receipt                    // the requests for which other hosts had no room, as those that became neighbours later
 	asked          map[sim.HostID]time.Duration // when each host last received the author's request for a receipt
 	at             time.Duration                // when the author reported it as durable; -1 until then
 	holders        []receipt                    // the author and the hosts whose receipts it counted

@@ -14,7 +14,10 @@ import (
 )
 
 // shownDefect is a defect of one release, with the command that the manual gives for it.
-type shownDefect struct{ release, name, command string }
+type shownDefect struct {
+	release, name, command string
+	named                  string // the release that the manual names, in the command or in its plan
+}
 
 // TestKnownDefectsAreShown checks that the manual has a command for each defect of a release, and runs those commands. The
 // defects come from the generated table of released builds, which the tests of package checkers compare with the code.
@@ -24,7 +27,7 @@ func TestKnownDefectsAreShown(t *testing.T) {
 	for _, row := range tableUnder(t, "docs/reference/builds.md", "Known defects") {
 		releases := strings.Split(row[0], ", ")
 		for _, release := range releases {
-			shown = append(shown, shownDefect{release, row[1], strings.ReplaceAll(row[3], releases[0], release)})
+			shown = append(shown, shownDefect{release, row[1], strings.ReplaceAll(row[3], releases[0], release), releases[0]})
 			got = append(got, release+" "+row[1])
 		}
 	}
@@ -46,7 +49,7 @@ func TestKnownDefectsAreShown(t *testing.T) {
 
 	for _, d := range slow.Cases(t, 8, shown) {
 		t.Run(d.release+"/"+d.name, func(t *testing.T) {
-			if r := runShown(t, d.command); !d.isIn(r) {
+			if r := d.run(t); !d.isIn(r) {
 				t.Errorf("%s does not show the defect; its outcome is %+v", d.command, r.Grade())
 			}
 		})
@@ -60,6 +63,24 @@ func (d shownDefect) isIn(r *results.Record) bool {
 	}
 	isDefect := func(k results.KnownDefect) bool { return k.Build == d.release && k.Defect == d.name }
 	return slices.ContainsFunc(r.Verdicts, func(v results.Verdict) bool { return slices.ContainsFunc(v.Known, isDefect) })
+}
+
+// run does what the defect's command does. A plan names its builds itself, so it gets the release in their place.
+func (d shownDefect) run(t *testing.T) *results.Record {
+	file, replays := strings.CutPrefix(d.command, "lgos-sim replay -v ")
+	if !replays {
+		return runShown(t, d.command)
+	}
+	text := strings.ReplaceAll(string(readFromCheckout(t, file)), "build: "+d.named, "build: "+d.release)
+	plan, err := scenarios.ReadPlan(file, []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	o, err := plan.Run(scenarios.Settings{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &o.Record
 }
 
 // runShown does what a command of the form "lgos-sim run -v SCENARIO FLAG…" does at the root of the checkout.

@@ -195,16 +195,7 @@ func (d *Director) RunScenario(s scenarios.Scenario, set scenarios.Settings) (*s
 	if err != nil {
 		return plain(set)
 	}
-	text, err := TextOf(s)
-	if err != nil {
-		return plain(set)
-	}
-	origin := scenarios.Settings{Seed: set.Seed, Nodes: p.Settings.Nodes, Set: set.Set}
 	x := &subject{name: fmt.Sprintf("%s@%d", s.Name, set.Seed), scenario: s.Name}
-	x.written = func() (scenarios.Scenario, scenarios.Settings, error) {
-		s, err := text.Parse()
-		return s, origin, err
-	}
 	return d.runGiven(x, p, set, plain)
 }
 

@@ -20,10 +20,9 @@ type subject struct {
 	plan     []byte
 	depth    int // the number of variations that led to it
 
-	// What it was planned from. It has neither if it is a regression plan, or a variation of a plan.
-	sweep   sweepOrigin
-	recipe  Recipe
-	written func() (scenarios.Scenario, scenarios.Settings, error) // each call returns an independent value
+	// What it was planned from. Only a generated run has these.
+	sweep  sweepOrigin
+	recipe Recipe
 
 	traits  []string       // of its scenario, if that was generated
 	reached []probed.Reach // sorted by block
@@ -77,8 +76,6 @@ const (
 	maxSubjects = 64 // of one block
 	maxDepth    = 3  // of a run that is varied further
 
-	// requestsInThree is how many of three variations for a difference change the requests. The others add a fault or mutate the scenario.
-	requestsInThree = 2
 )
 
 // schedule chooses the runs of a directed search.
@@ -156,9 +153,12 @@ func (s *schedule) count(x *subject) {
 	}
 }
 
-// add makes a run a subject of the blocks that it reaches. Each keeps its cheapest.
+// add makes a run a subject of the blocks at which it makes a difference. Each keeps its cheapest.
 func (s *schedule) add(x *subject) {
 	for _, r := range x.reached {
+		if !s.differs[r.Block] {
+			continue
+		}
 		list := append(s.subjects[r.Block], x)
 		if len(list) > maxSubjects {
 			slices.SortStableFunc(list, func(a, b *subject) int { return cmp.Compare(a.price(), b.price()) })
@@ -225,7 +225,7 @@ func (s *schedule) choose(n int) (t *directedTrial) {
 	estimate := source.meanCost()
 	switch {
 	case source == s.varied:
-		t = s.variation(dice, n)
+		t = s.variation(dice)
 		estimate = t.parent.cost
 	case source.theme:
 		t = s.focused(dice, source)
@@ -237,8 +237,8 @@ func (s *schedule) choose(n int) (t *directedTrial) {
 	return t
 }
 
-// variation varies a cheap run that has reached a block, which it chooses by the weights.
-func (s *schedule) variation(dice stream, n int) *directedTrial {
+// variation varies a cheap run that has made a difference, which it chooses by the weights.
+func (s *schedule) variation(dice stream) *directedTrial {
 	block, _ := pickByWeight(dice.Rand, len(s.weights), func(block int) float64 {
 		if len(s.subjects[block]) == 0 {
 			return 0
@@ -250,7 +250,7 @@ func (s *schedule) variation(dice stream, n int) *directedTrial {
 	parent := list[i]
 	parent.varied++
 	reach, _ := reachOf(parent.reached, block)
-	t := s.vary(dice, n, parent, reach.Moments, s.differs[block] && dice.IntN(3) < requestsInThree)
+	t := vary(dice, parent, reach.Moments)
 	t.parent, t.target = parent, block
 	t.subject.scenario, t.subject.depth = parent.scenario, parent.depth+1
 	return t

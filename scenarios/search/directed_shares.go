@@ -36,8 +36,8 @@ const (
 	// weaker guide than a difference.
 	exploringWithDifference, exploringWithout = 0.25, 0.5
 
-	// The parts of all time for variations.
-	varyingWithDifference, varyingWithout = 0.3, 0.2
+	// The part of all time for variations, once a run has made a difference.
+	varyingWithDifference = 0.2
 
 	// differenceWeight is the part of the attention that the differences get, once there are any. The rest is for the other blocks.
 	differenceWeight = 0.85
@@ -116,7 +116,7 @@ func (s *schedule) attention() (weights []float64, hasDifference bool) {
 func (s *schedule) divide() {
 	var hasDifference bool
 	s.weights, hasDifference = s.attention()
-	exploring, varying := exploringWithout, varyingWithout
+	exploring, varying := exploringWithout, 0.0
 	if hasDifference {
 		exploring, varying = exploringWithDifference, varyingWithDifference
 	}

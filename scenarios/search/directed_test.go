@@ -15,8 +15,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
-	"github.com/lifegraph-os/lgos-sim/sim"
-	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 // fourBlocks is a change with a line for each block.
@@ -46,7 +44,7 @@ func TestScheduleFavoursRareBlocksAndCheapRuns(t *testing.T) {
 	s := d.newSchedule()
 	chosen := map[string]int{}
 	for n := range 200 {
-		chosen[s.variation(s.swarm.streamFor("test", n), n).parent.name]++
+		chosen[s.variation(s.swarm.streamFor("test", n)).parent.name]++
 	}
 	if chosen["cheap"] < 3*chosen["costly"] || chosen["costly"] <= chosen["common"] {
 		t.Errorf("the varied runs are %v", chosen)
@@ -65,75 +63,23 @@ func smallPlan(t *testing.T) *scenarios.PlanFile {
 	return p
 }
 
-// TestVariationsKeepWhatPrecedesTheMoment also checks that they pass, and end their faults before the quiescent period.
-func TestVariationsKeepWhatPrecedesTheMoment(t *testing.T) {
+// TestOnlyTheSeedVariesWithAnExpectedFailure also checks that the run stays the same up to the moment.
+func TestOnlyTheSeedVariesWithAnExpectedFailure(t *testing.T) {
 	parent, err := smallPlan(t).Run(scenarios.Settings{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := Swarm{Seed: 1}
-	kinds := map[string]bool{}
-	for n := 0; len(kinds) < 5; n++ {
-		p := forAnyFault(smallPlan(t))
-		how, err := varyPlan(w.streamFor("test", n), p, []probed.Moment{{Host: 2, At: 2500 * time.Millisecond, Sends: n % 2}})
-		kind := strings.Fields(how)[1]
-		if err != nil || n > 200 {
-			t.Fatalf("variation %d, after %v: %v", n, kinds, err)
-		}
-		if kinds[kind] {
-			continue
-		}
-		kinds[kind] = true
-		o, err := p.Run(scenarios.Settings{})
-		if err != nil {
-			t.Fatalf("%s: %v", how, err)
-		}
-		was, is := parent.Record, o.Record
-		if !slices.Equal(was.Checkpoints[:2], is.Checkpoints[:2]) || was.Digest == is.Digest || is.Outcome != results.Pass {
-			t.Errorf("%s: %s (%s), with the digests %v after %v", how, is.Outcome, is.Why, is.Checkpoints[:4], was.Checkpoints[:4])
-		}
-	}
-}
-
-func TestOnlySeedsVaryWhereAFaultIsNotTolerable(t *testing.T) {
-	w := Swarm{Seed: 1}
-	expecting, lasting := smallPlan(t), smallPlan(t)
+	expecting := smallPlan(t)
 	expecting.Scenario.Expect = []string{"fail compute"}
-	lasting.Plan.Faults = []sim.Window{{}}
-	lasting.Plan.Faults[0].Lasting.Add(2)
-	for n := range 20 {
-		for _, p := range []scenarios.PlanFile{*expecting, *lasting} {
-			faults := len(p.Plan.Faults)
-			how, err := varyPlan(w.streamFor("test", n), &p, []probed.Moment{{Host: 2, At: time.Second}})
-			if err != nil || len(p.Plan.Faults) != faults || p.LuckAt.From <= time.Second {
-				t.Fatalf("it got %s (%v)", how, err)
-			}
-		}
+	w := Swarm{Seed: 1}
+	p, how := varyPlan(w.streamFor("test", 0), expecting, []probed.Moment{{Host: 2, At: 2500 * time.Millisecond}})
+	o, err := p.Run(scenarios.Settings{})
+	if err != nil || !strings.HasPrefix(how, "another network seed from") {
+		t.Fatalf("it got %s (%v)", how, err)
 	}
-}
-
-func TestTolerable(t *testing.T) {
-	with := func(specs ...fault.Spec) *scenarios.Scenario {
-		s := &scenarios.Scenario{}
-		for _, spec := range specs {
-			s.Faults = append(s.Faults, scenarios.Fault{Spec: spec})
-		}
-		return s
-	}
-	original := with(&fault.LostDiskSpec{})
-	for i, c := range []struct {
-		mutated *scenarios.Scenario
-		want    bool
-	}{
-		{with(), true},
-		{with(&fault.LostDiskSpec{}, &fault.PartitionSpec{}), true},
-		{with(&fault.LostDiskSpec{}, &fault.RestoredDiskSpec{}), false},
-		{with(&fault.LostDiskSpec{Groups: []string{"beacons"}}), false},
-		{with(&fault.PartitionSpec{When: fault.When{Lasting: true}}), false},
-	} {
-		if tolerable(original, c.mutated) != c.want {
-			t.Errorf("case %d: want %v", i, c.want)
-		}
+	was, is := parent.Record, o.Record
+	if !slices.Equal(was.Checkpoints[:2], is.Checkpoints[:2]) || was.Digest == is.Digest {
+		t.Errorf("want the same first two seconds and another digest, got %v after %v", is.Checkpoints[:4], was.Checkpoints[:4])
 	}
 }
 

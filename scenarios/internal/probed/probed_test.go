@@ -120,7 +120,7 @@ func TestRecorder(t *testing.T) {
 		processes[e.Host-1].Step(step.Now{}, &step.Timer{}, &step.Effects{})
 		processes[0].Inspect("")
 	}
-	want := []Reach{{Block: 1, Steps: 1, Moments: []Moment{{Host: 1, At: 2 * time.Second, Sends: 2, Commits: 1}}}, {Block: 2}}
+	want := []Reach{{Block: 1, Steps: 1, Moments: []Moment{{Host: 1, At: 2 * time.Second}}}, {Block: 2}}
 	if got := r.reached(); !reflect.DeepEqual(got, want) || !reflect.DeepEqual(r.setup, []int{0}) {
 		t.Errorf("want %+v and block 0 in the setup, got %+v and %v", want, got, r.setup)
 	}

@@ -21,9 +21,8 @@ type Reach struct {
 
 // Moment is one step of a host.
 type Moment struct {
-	Host                    sim.HostID
-	At                      time.Duration
-	Sends, Commits, Replies int // among its effects
+	Host sim.HostID
+	At   time.Duration
 }
 
 // maxMoments limits Reach.Moments.
@@ -135,16 +134,6 @@ func (p *watchedProcess) Step(now step.Now, in step.Input, out *step.Effects) {
 		return
 	}
 	m := r.input
-	for _, effect := range out.List {
-		switch effect.(type) {
-		case *step.Send:
-			m.Sends++
-		case *step.Commit:
-			m.Commits++
-		case *step.Reply:
-			m.Replies++
-		}
-	}
 	r.collect(&m)
 }
 

@@ -259,7 +259,7 @@ func (f *ciFlags) sweep(seed uint64) *sweepFlags {
 	if f.Own {
 		return &sweepFlags{seed: seed, maxNodes: cmp.Or(f.Nodes, ci.SmallNodes), against: f.against, strict: f.Strict, maxMem: f.maxMem}
 	}
-	return &sweepFlags{seed: seed, nodes: f.Nodes, generator: search.DefaultGenerator, against: f.against, maxMem: f.maxMem}
+	return &sweepFlags{seed: seed, nodes: f.Nodes, generator: search.NewestGenerator, against: f.against, maxMem: f.maxMem}
 }
 
 // loadSources reads the named scenarios, files and folders, and prints their warnings. The error has the mistakes of all.

@@ -99,13 +99,13 @@ goal that a generated sweep of 20,000 broad runs never reached (600 with --gener
 	}
 	fs := cmd.Flags()
 	fs.Uint64Var(&f.seed, "seed", 1, "seed of all random choices")
-	fs.IntVar(&f.runs, "seeds", 0, "total number of runs (default: 200, 1500 with --directed,\nor no limit with --for)")
+	fs.IntVar(&f.runs, "seeds", 0, "total number of runs (default: 1500 if they include focused runs,\notherwise 200, or no limit with --for)")
 	fs.DurationVar(&f.span, "for", 0, "start no new run after this much real time")
 	fs.IntVarP(&f.jobs, "jobs", "j", 0, "local worker processes (default: one per core, or none with --nats)")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
-	fs.IntVar(&f.generator, "generator", 0, fmt.Sprintf("`VERSION` of the generator (default: %d,\nthe newest with --directed, or 1 with --only)", search.DefaultGenerator))
+	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: the newest, or 1 with --only)")
 	fs.BoolVar(&f.focused, "focused", false, "make only focused runs, of all themes in turn")
 	fs.StringSliceVar(&f.themes, "theme", nil, "make only focused runs of this `THEME`, or of several")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
@@ -227,18 +227,16 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	if f.focused && len(themes) == 0 {
 		themes = search.Themes()
 	}
-	only, _ := search.ParseRecipe(f.only) // runOnly reports a malformed one
-	switch {
-	case f.generator != 0 || len(args) > 0:
-	case len(themes) > 0 || only.Theme() != "" || f.directed:
+	only, _ := search.ParseRecipe(f.only)                                    // runOnly reports a malformed one
+	mayBeOldRecipe := f.only != "" && only.Theme() == "" && len(themes) == 0 // the recipes that releases have printed name no generator
+	if f.generator == 0 && len(args) == 0 && !mayBeOldRecipe {
 		f.generator = search.NewestGenerator
-	case f.only == "": // the recipes that releases have printed name no generator
-		f.generator = search.DefaultGenerator
 	}
 	o = search.SweepOptions{Fresh: f.fresh, Runs: f.runs, For: f.span, Jobs: f.jobs, Ahead: f.ahead, Out: f.out, Repeat: f.repeat}
 	if o.Runs == 0 && o.For == 0 {
 		o.Runs = 200
-		if f.directed && f.generator == search.NewestGenerator && f.nodes == 0 { // most of its runs are focused, and take a tenth of the time
+		fillsCorpus := f.corpus != "" && !f.directed
+		if f.generator == search.NewestGenerator && f.nodes == 0 && !fillsCorpus { // most of its runs are focused, and take a tenth of the time
 			o.Runs = 1500
 		}
 	}
@@ -375,7 +373,7 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 func (f *sweepFlags) sayGenerator(p *printer, r search.Recipe) {
 	version, reason := f.generator, ""
 	if version == 0 {
-		version, reason = 1, fmt.Sprintf(", the default with --only; that of a sweep is %d", search.DefaultGenerator)
+		version, reason = 1, fmt.Sprintf(", the default with --only; that of a sweep is %d", search.NewestGenerator)
 	}
 	p.row("recipe  ", fmt.Sprintf("%s of generator %d%s", r, version, reason))
 	if r.Theme() != "" { // its recipe means the same in every sweep

@@ -29,9 +29,6 @@ type stream struct{ generate.Stream }
 // Version 5 draws the times, orders, settings and releases that version 4 fixes. Version 6 adds focused runs.
 const NewestGenerator = generate.FocusedVersion
 
-// DefaultGenerator is the version of sweeps that name none.
-const DefaultGenerator = 5
-
 // Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
 // new seed each time. The result depends only on its fields and the recipe.
 type Swarm struct {

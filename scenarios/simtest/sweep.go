@@ -77,7 +77,7 @@ func Sweep[S string | scenarios.Scenario](t *testing.T, scenario S, o SweepOptio
 }
 
 func (r *runner) swarm(scenario any, o SweepOptions) (search.Swarm, error) {
-	swarm := search.Swarm{Seed: cmp.Or(o.Seed, 1), Nodes: o.Nodes, Set: o.Set, Extensions: o.Extensions, Generator: search.DefaultGenerator}
+	swarm := search.Swarm{Seed: cmp.Or(o.Seed, 1), Nodes: o.Nodes, Set: o.Set, Extensions: o.Extensions, Generator: search.NewestGenerator}
 	if scenario == Generated {
 		return swarm, nil
 	}

@@ -113,7 +113,7 @@ func (r *runner) swarm() (search.Swarm, error) {
 	w := search.Swarm{Seed: r.report.sweepSeed(), Against: r.Against}
 	if !r.Own {
 		w.Nodes = r.Nodes
-		w.Generator = search.DefaultGenerator
+		w.Generator = search.NewestGenerator
 		return w, nil
 	}
 	w.MaxNodes = r.report.Nodes

@@ -9,6 +9,7 @@ import (
 type excuses struct {
 	byzantine, wrongClocks, byzantineProposer, noQuorum, noUpgrade *report.Excuse
 	newBeacons, outsideCore, checkpointLost, withheld, otherUser   *report.Excuse
+	lockedOnLost                                                   *report.Excuse
 }
 
 func declareExcuses(t *report.Table) excuses {
@@ -17,6 +18,7 @@ func declareExcuses(t *report.Table) excuses {
 		wrongClocks:       t.Excuse("wrong-clocks", "too many voters are Byzantine or have wrong clocks"),
 		byzantineProposer: t.Excuse("byzantine-proposer", "a Byzantine voter may have proposed it"),
 		noQuorum:          t.Excuse("no-quorum", "too few honest voters have their votes"),
+		lockedOnLost:      t.Excuse("locked-on-lost", "voters have precommitted to operations that damaged disks have lost"),
 		noUpgrade:         t.Excuse("upgrade-lost", "no upgrade counts in the core"),
 		newBeacons:        t.Excuse("new-beacons-down", "too few of the new beacons are well"),
 		outsideCore:       t.Excuse("outside-core", truth.SkipOutsideCore),

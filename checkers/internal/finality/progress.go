@@ -75,11 +75,14 @@ func (c *Checker) stallExcuse(s *model.Space, tip *model.Checkpoint, core contai
 	isProven := func(x *model.Checkpoint) bool {
 		return slices.ContainsFunc(x.Certificates, func(o *model.Operation) bool { return core.Has(o.Index) })
 	}
+	isFree := func(m model.Voter) bool { return canVote(m) && !c.isLockedOnLost(hostOf(m), s, tip, core) }
 	switch {
 	case len(tip.Voters.Members) == 0:
 		return c.props.excuses.noUpgrade
 	case container.CountFunc(tip.Voters.Members, canVote) < tip.Voters.Quorum:
 		return c.props.excuses.noQuorum
+	case container.CountFunc(tip.Voters.Members, isFree) < tip.Voters.Quorum:
+		return c.props.excuses.lockedOnLost
 	case c.canBeSplit(tip.Voters) && slices.ContainsFunc(tip.Children, isProven):
 		return c.props.excuses.byzantine
 	}
@@ -107,6 +110,20 @@ func (c *Checker) lostCertificate(h sim.HostID, s *model.Space, tip *model.Check
 	}
 	_, err := c.History.CBOR.UnmarshalFirst(c.voter(h, s).record, &record)
 	return err == nil && record.Votes.Height > tip.Height+1 && c.History.Truth.DiskDamaged(h, 0, truth.Forever)
+}
+
+// isLockedOnLost reports whether a voter has precommitted to a successor of the tip that covers an operation which its damaged disk
+// has lost, and which the core lacks. That checkpoint may have a certificate somewhere, so the voter must not vote for another, and
+// nobody can admit it without the operation. A voter that has only learned of the lock has promised nothing, and is not excused.
+func (c *Checker) isLockedOnLost(h sim.HostID, s *model.Space, tip *model.Checkpoint, core container.Bitset) bool {
+	promised := c.voter(h, s).promised
+	if promised == nil || promised.Previous != tip.ElectionIn(s.ID) || !c.History.Truth.DiskDamaged(h, 0, truth.Forever) {
+		return false
+	}
+	var proposal model.CheckpointValue
+	err := c.History.CBOR.Unmarshal(promised.Lock.Proposal, &proposal)
+	isLost := func(o *model.Operation) bool { return !core.Has(o.Index) && slices.Contains(proposal.Heads, o.ID) }
+	return err == nil && slices.ContainsFunc(s.Ops, isLost)
 }
 
 // checkReturns checks that each voter that has lost its disk has stored a record since.

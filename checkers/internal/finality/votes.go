@@ -70,6 +70,7 @@ type voter struct {
 	record         []byte        // the last that its disk has stored strictly
 	unacknowledged [][]byte      // the records of later strict commits, which a crash may have left on the disk
 	storedAt       time.Duration // when the disk last acknowledged one; 0 if it never has
+	promised       *votes        // the last stored votes with a precommit; nil once a lock on another checkpoint has freed it
 	lastSent       []byte
 	cast           map[ballotKey]decode.Key    // the checkpoint of each vote
 	locked         map[decode.Key]precommitted // by the previous checkpoint: the precommit of the highest round
@@ -118,7 +119,7 @@ func (c *Checker) observeVoter(e *sim.Event) {
 		pending, isRecord := c.commits[key]
 		delete(c.commits, key)
 		if isRecord && in.Err == 0 {
-			pending.voter.noteStored(pending.value)
+			c.noteStored(pending.voter, pending.value)
 			pending.voter.storedAt = e.Key.At
 		}
 	case sim.OnSend:
@@ -146,11 +147,23 @@ func (c *Checker) onCommit(e *sim.Event, out *step.Commit) {
 }
 
 // noteStored takes a value that the voter's disk has. It counts if a strict commit wrote it as the voter's record.
-func (v *voter) noteStored(value []byte) {
+func (c *Checker) noteStored(v *voter, value []byte) {
 	i := slices.IndexFunc(v.unacknowledged, func(record []byte) bool { return bytes.Equal(record, value) })
-	if i >= 0 {
-		v.record = v.unacknowledged[i]
-		v.unacknowledged = v.unacknowledged[i+1:]
+	if i < 0 {
+		return
+	}
+	v.record = v.unacknowledged[i]
+	v.unacknowledged = v.unacknowledged[i+1:]
+	var record struct {
+		Votes votes `cbor:"2,keyasint"`
+	}
+	_, err := c.History.CBOR.UnmarshalFirst(v.record, &record) // a checksum follows
+	switch {
+	case err != nil || record.Votes.Lock == nil:
+	case record.Votes.Precommit != nil:
+		v.promised = &record.Votes
+	case v.promised != nil && v.promised.Lock.checkpoint() != record.Votes.Lock.checkpoint():
+		v.promised = nil
 	}
 }
 
@@ -162,7 +175,7 @@ func (c *Checker) noteRecordsAtBoot(h sim.HostID, disk []step.Record) {
 			continue
 		}
 		for _, r := range disk {
-			v.noteStored(r.Value)
+			c.noteStored(v, r.Value)
 		}
 	}
 }

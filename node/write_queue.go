@@ -22,6 +22,9 @@ type queuedWrite struct {
 
 // mustQueue reports whether a request has to wait. No write overtakes one that waits.
 func (n *Node) mustQueue(route *module.Route, r module.Request) bool {
+	if (changesRoles(r) || changesDelegations(r)) && n.isBecomingDevice(r) {
+		return true
+	}
 	if changesRoles(r) {
 		return n.awaitsResignation(r) || n.awaitsSweep(r) || n.hasQueued(changesDelegations)
 	}
@@ -44,6 +47,11 @@ func changesDelegations(r module.Request) bool {
 
 func (n *Node) hasQueued(matches func(module.Request) bool) bool {
 	return slices.ContainsFunc(n.writeQueue, func(w queuedWrite) bool { return matches(w.Request) })
+}
+
+// isBecomingDevice reports whether the acceptance of a link is being committed. It ends the rights that other users have delegated.
+func (n *Node) isBecomingDevice(r module.Request) bool {
+	return slices.ContainsFunc(n.journal.Pending(r.Log), func(o *op.Operation) bool { return o.Kind == op.RightsAccept })
 }
 
 // awaitsResignation reports whether a change of roles has to wait for the user's resignation, which leaves an admin's rights, or

@@ -93,6 +93,7 @@ type trial struct {
 	sets, identities int         // how many existed before the trial
 	resolution       *resolution // over set
 	set              uint32      // 0 until a new set is resolved
+	link             link        // assumed: its acceptance is still being committed
 }
 
 func newSpace(l opSource) *space {

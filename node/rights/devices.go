@@ -31,6 +31,9 @@ func (l link) excludes(x uint32, p *rightsOp) bool {
 
 // linkIn returns the link that makes x a device according to a set. Of concurrent acceptances the first counts.
 func (s *space) linkIn(x uint32, set bitset, v *resolution) (l link) {
+	if s.trial.link.binds(x) && !s.wasGranted(x, set, v) {
+		return s.trial.link
+	}
 	if int(x) >= len(s.identities) || len(s.identities[x].acceptances) == 0 || s.wasGranted(x, set, v) {
 		return link{}
 	}

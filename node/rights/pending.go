@@ -8,7 +8,8 @@ import (
 )
 
 // PendingForbids reports whether a draft that May allows would be refused because of the node's own operations that are still
-// being committed, which it will follow. They may begin the epoch with which its grant, or what it leaves of one, ends, or revoke its author.
+// being committed, which it will follow. They may begin the epoch with which its grant, or what it leaves of one, ends, revoke its author,
+// or make it a linked device.
 func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Operation, d *op.Draft) bool {
 	if len(pending) == 0 {
 		return false
@@ -16,7 +17,7 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 	if slices.ContainsFunc(pending, func(o *op.Operation) bool { return precludes(o, author, d) || contradicts(o, d) }) {
 		return true
 	}
-	if r.RevivesRevocation(l, author, pending) {
+	if r.RevivesRevocation(l, author, pending) || r.linkForbids(l, author, pending, d) {
 		return true
 	}
 	least := Member
@@ -48,6 +49,17 @@ func (r *Rights) PendingForbids(l *journal.Log, author op.Key, pending []*op.Ope
 		return slices.Contains(change.Who, author)
 	}
 	return slices.ContainsFunc(pending, revokesAuthor) && r.Roles(l, author, pending)[author] < least
+}
+
+// linkForbids reports whether a draft needs a right that the author loses by a pending acceptance, after which only the
+// delegations of its user count.
+func (r *Rights) linkForbids(l *journal.Log, author op.Key, pending []*op.Operation, d *op.Draft) bool {
+	i := slices.IndexFunc(pending, func(o *op.Operation) bool { return o.Kind == op.RightsAccept })
+	if i < 0 {
+		return false
+	}
+	user, _ := op.AcceptedUser(pending[i].Args)
+	return r.May(l, author, d) && !r.mayAsDeviceOf(&user, l, author, d)
 }
 
 func resigns(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }

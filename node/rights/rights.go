@@ -176,6 +176,11 @@ func (r *Rights) Inspect(l *journal.Log) []byte {
 // May reports whether an identity's operation would be admitted if it followed everything that the node has. It lets
 // the node deny a request before signing anything.
 func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
+	return r.mayAsDeviceOf(nil, l, identity, d)
+}
+
+// mayAsDeviceOf is May for an identity that has accepted a link to a user meanwhile, unless that is nil.
+func (r *Rights) mayAsDeviceOf(user *op.Key, l *journal.Log, identity op.Key, d *op.Draft) bool {
 	b := r.indexOf(l)
 	if d.Kind == op.RightsCheckpoint {
 		return true // the journal asks Judge before it commits one
@@ -185,6 +190,9 @@ func (r *Rights) May(l *journal.Log, identity op.Key, d *op.Draft) bool {
 	defer b.rollback()
 	s := &opSummary{author: b.identityNumber(identity), v1: b.stillV1(), free: b.isFree(d.Kind, d.Mutations, b.stillV1())}
 	s.underV3 = l.Charter().Version >= op.CharterV3
+	if user != nil {
+		b.trial.link = link{device: s.author, user: b.identityNumber(*user), accepted: &rightsOp{}}
+	}
 	if !b.parseArgs(s, d.Kind, d.Args) || s.kind == kindWrite && !s.free && b.exhausted(s.author) {
 		return false
 	}

@@ -43,6 +43,8 @@ func (v *requestValidator) defectOfWriteOnDenial(r *model.Request) *truth.KnownG
 		return v.GapFor(r, truth.RefusesOwnForce)
 	case r.DenialCode == step.DenyStorage && v.History.IsResigningDuring(r) && v.History.SpaceByID[r.Space].Quota > 0:
 		return cmp.Or(v.GapFor(r, truth.ResignsPastQuota), v.History.DefectWhileResigning(r))
+	case r.DenialCode == step.DenyStorage && v.History.IsLinkingDuring(r):
+		return v.GapFor(r, truth.SignsWhileLinking)
 	case r.DenialCode == step.DenyStorage:
 		return v.History.DefectWhileResigning(r)
 	case r.DenialCode == step.DenyRights && r.Kind == "create_room" && v.History.SpaceByID[r.Space].Quota > 0:

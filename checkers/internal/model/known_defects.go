@@ -74,15 +74,23 @@ func (b *History) DefectWhileResigning(denied *Request) *truth.KnownGap {
 
 // IsResigningDuring reports whether the resignation of a denied request's user was pending in its tab when that was decided.
 func (b *History) IsResigningDuring(denied *Request) bool {
+	return b.isPendingDuring(denied, func(r *Request) bool { return r.Kind == "demote" && slices.Contains(r.Named, denied.Identity) })
+}
+
+// IsLinkingDuring reports whether the acceptance of a link was pending in a denied request's tab when that was decided.
+func (b *History) IsLinkingDuring(denied *Request) bool {
+	return b.isPendingDuring(denied, func(r *Request) bool { return r.Kind == "accept_link" && r != denied && r.Signed != nil })
+}
+
+func (b *History) isPendingDuring(denied *Request, matches func(*Request) bool) bool {
 	decidedAt := denied.RepliedAt
 	if denied.Signed != nil {
 		decidedAt = denied.Signed.At
 	}
 	for _, r := range b.Requests {
-		resigns := r.Kind == "demote" && slices.Contains(r.Named, denied.Identity)
 		isSameTab := r.Host == denied.Host && r.Life == denied.Life
 		isPending := r.At <= decidedAt && (r.FirstStatus == 0 || r.RepliedAt >= decidedAt)
-		if resigns && isSameTab && isPending {
+		if isSameTab && isPending && matches(r) {
 			return true
 		}
 	}

@@ -13,6 +13,7 @@ const (
 	ResignsPastQuota     Gap = "resigns-past-quota"
 	DeniesDelegations    Gap = "denies-delegations"
 	EndlessImports       Gap = "endless-imports"
+	SignsWhileLinking    Gap = "signs-while-linking"
 )
 
 func defectsOfLeaving() []KnownGap {
@@ -74,6 +75,14 @@ func defectsOfLeaving() []KnownGap {
 			What:       "reports an edit that it decrypts late after those that follow it",
 			Properties: []string{"convergence/text-subscriptions"},
 			Instead:    "It reports each once.",
+		})
+	}
+	for _, build := range []string{released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: SignsWhileLinking, Build: build, FixedIn: "after " + released.V06,
+			What:       "signs an operation that the link which it is saving forbids, and then denies it for lack of storage",
+			Properties: []string{"convergence/no-write-on-denial"},
+			Instead:    "No replica applies the operation.",
 		})
 	}
 	return rows

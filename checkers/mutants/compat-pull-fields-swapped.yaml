@@ -3,9 +3,9 @@ file: node/wire/reconciliation.go
 find: "\tvarUint(c, &f.Upto)\n\tvarUint(c, &f.Count)"
 replace: "\tvarUint(c, &f.Count)\n\tvarUint(c, &f.Upto)"
 also:
-  - file: checkers/internal/reconcile/supplier.go
-    find: "upTo, _, salt := "
-    replace: "_, upTo, salt := "
+  - file: checkers/internal/decode/pull_frame.go
+    find: "\tp.UpTo = number(math.MaxUint32)\n\tnumber(math.MaxUint32)"
+    replace: "\tnumber(math.MaxUint32)\n\tp.UpTo = number(math.MaxUint32)"
   - file: checkers/internal/reconcile/puller.go
     find: "\t\tf.Number(0) // how much of the supplier's log it requests\n\t\tl.pull = &outgoingPull{number: number, numOps: f.Number(0), "
     replace: "\t\tcount, _ := f.Number(0), f.Number(0)\n\t\tl.pull = &outgoingPull{number: number, numOps: count, "

@@ -53,7 +53,7 @@ func (s session) frame(class byte, numbers ...uint64) []byte {
 
 // pull has host 1, which declares 2 operations, start pull 1 for all that a supplier has.
 func (s session) pull(supplier sim.HostID) {
-	s.send(1, supplier, append(s.frame(pullClass, 1, 100, 2), "saltsalt"...))
+	s.send(1, supplier, append(s.frame(pullClass, 1, 100, 2), "saltsalt\x00\x00"...))
 }
 
 func (s session) supply(ops ...*optest.Op) {
@@ -75,6 +75,40 @@ func TestExactPullPasses(t *testing.T) {
 	s.exactPull()
 	if v := s.Finish()["reconciliation"]; v.Outcome != sim.Pass {
 		t.Errorf("%v: %s", v.Outcome, v.Why)
+	}
+}
+
+// TestMalformedPullOpensNothing checks that a malformed pull neither replaces the open one nor may be answered.
+func TestMalformedPullOpensNothing(t *testing.T) {
+	const wellFormed = "\x02\x64\x02saltsalt\x00\x00"
+	cases := map[string]struct {
+		fields string
+		opens  bool
+	}{
+		"well formed":    {wellFormed, true},
+		"trailing bytes": {wellFormed + "later", true},
+		"no flag":        {"\x02\x64\x02saltsalt\x00", false},
+		"flag of 2":      {"\x02\x64\x02saltsalt\x00\x02", false},
+		"short salt":     {"\x02\x64\x02\x00\x00", false},
+		"missing head":   {"\x02\x64\x02saltsalt\x01\x00", false},
+		"33 heads":       {"\x02\x64\x02saltsalt\x21" + strings.Repeat("\x00", 33*32+1), false},
+		"padded varint":  {"\x82\x00\x64\x02saltsalt\x00\x00", false},
+		"33 bits":        {"\x02\x80\x80\x80\x80\x10\x02saltsalt\x00\x00", false},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			for _, answered := range []uint64{1, 2} {
+				s := newSession(t)
+				s.pull(2)
+				s.Packet(2, 1, 1, append(s.frame(pullClass), c.fields...))
+				s.send(2, 1, s.frame(progressClass, answered, pullHasMore))
+				isUnsolicited := func(v sim.Violation) bool { return v.Property == "reconciliation/solicited-replies" }
+				got := slices.ContainsFunc(s.Finish()["reconciliation"].Violations, isUnsolicited)
+				if want := c.opens != (answered == 2); got != want {
+					t.Errorf("a reply to pull %d is unsolicited: got %t, want %t", answered, got, want)
+				}
+			}
+		})
 	}
 }
 

@@ -49,32 +49,42 @@ func (r *Checker) onPullerFrame(e *sim.Event, h *hostState, l *link, class byte,
 	if l.supply == nil {
 		l.supply = &supply{pullTotals: h.totalsFor(l)}
 	}
-	s, number := l.supply, f.Number(0)
 	if class == pullClass {
-		r.checkPullAnswered(e.Host, l, e.Key.At)
-		s.pulledAt = append(s.pulledAt, e.Key.At)
-		s.incomingPull = incomingPull{number: number, open: true}
-		upTo, _, salt := f.Number(0), f.Number(0), string(f.Take(8))
-		if !r.History.Truth.Host(l.peer).Honest {
-			r.byzantinePulls++
+		pull, isWellFormed := f.Pull()
+		if !isWellFormed {
 			return
 		}
-		theirs := r.hosts[l.peer].pulledOn
-		if i := slices.IndexFunc(theirs, func(o *link) bool {
-			return o.peer == e.Host && o.space == l.space && o.pull.number == number && o.pull.salt == salt
-		}); i >= 0 {
-			s.pullerLife = r.History.Lives[l.peer]
-			r.computeDifference(s, l.space, h.admitted, theirs[i].pull.admitted, upTo)
-		} else {
-			r.props.pullsAnswered.Skip("the puller has given up")
-		}
+		r.openPull(e, h, l, pull)
 	}
+	s, number := l.supply, f.Number(0)
 	if class == resumeClass && s.number == number {
 		s.unresumed--
 	}
 	if s.open && s.known && s.number == number && s.unresumed <= 0 { // or the supplier may wait for the other answers
 		s.owed, s.at = e.ID(), e.Key.At
 	}
+}
+
+// openPull records a pull, which replaces the peer's last one on the link.
+func (r *Checker) openPull(e *sim.Event, h *hostState, l *link, pull decode.Pull) {
+	s := l.supply
+	r.checkPullAnswered(e.Host, l, e.Key.At)
+	s.pulledAt = append(s.pulledAt, e.Key.At)
+	s.incomingPull = incomingPull{number: pull.Number, open: true}
+	if !r.History.Truth.Host(l.peer).Honest {
+		r.byzantinePulls++
+		return
+	}
+	theirs := r.hosts[l.peer].pulledOn
+	i := slices.IndexFunc(theirs, func(o *link) bool {
+		return o.peer == e.Host && o.space == l.space && o.pull.number == pull.Number && o.pull.salt == pull.Salt
+	})
+	if i < 0 {
+		r.props.pullsAnswered.Skip("the puller has given up")
+		return
+	}
+	s.pullerLife = r.History.Lives[l.peer]
+	r.computeDifference(s, l.space, h.admitted, theirs[i].pull.admitted, pull.UpTo)
 }
 
 // computeDifference finds what the puller lacks among the first upTo operations of the supplier's log.

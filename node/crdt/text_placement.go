@@ -101,6 +101,15 @@ func marksAt(bounds []markBound, at point) openMarks {
 	return o
 }
 
+// neighbourMarks is marksAt for a neighbour of new text. Outside the text there is none, and so no mark, although one that
+// grows at the end of the text covers every later point.
+func (t *Text) neighbourMarks(bounds []markBound, at point) openMarks {
+	if at < 0 || at > gapAfter*point(t.chars()) {
+		return nil
+	}
+	return marksAt(bounds, at)
+}
+
 // value returns the value in effect for a name, or nil, and whether its mark grows.
 func (o openMarks) value(name string) (value []byte, grows bool) {
 	open := o[name]
@@ -127,7 +136,7 @@ func (t *Text) place(in func(*op.Operation) bool, first char, left, right point)
 		return first
 	}
 	bounds := t.boundsBetween(in, left, right)
-	before, after, open := marksAt(bounds, left), marksAt(bounds, right), marksAt(bounds, start)
+	before, after, open := t.neighbourMarks(bounds, left), t.neighbourMarks(bounds, right), marksAt(bounds, start)
 	penalty := func(name string) int64 {
 		want, grows := before.value(name)
 		if other, _ := after.value(name); !grows && !bytes.Equal(want, other) {

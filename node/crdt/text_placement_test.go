@@ -40,3 +40,33 @@ func TestPlacementInDrafts(t *testing.T) {
 		}
 	}
 }
+
+// TestPlacementAtTheEnd checks that a growing mark on the deleted end of a text does not count as a right neighbour's.
+func TestPlacementAtTheEnd(t *testing.T) {
+	cases := map[string]struct {
+		edits []Patch
+		want  string
+	}{
+		"replaced":           {[]Patch{{1, 3, "X"}}, "aX .. u."},
+		"deleted and typed":  {[]Patch{{1, 3, ""}, {1, 0, "X"}}, "aX .. u."},
+		"before a neighbour": {[]Patch{{1, 2, "X"}}, "aXd ... uuu"},
+	}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			var x markedText
+			x.play(t, markStep{Text: "abcd"})
+			x.play(t, markStep{At: 0, N: 2, Name: "link", Text: "u"})
+			growing, err := x.Mark(3, 1, true)
+			if err != nil {
+				t.Fatal(err)
+			}
+			x.commit(op.Mutation{Code: op.TextMark, Key: "link", Value: []byte("\x61u"), Edits: []op.TextEdit{growing}})
+			for _, p := range c.edits {
+				x.edit(t, p)
+			}
+			if got := x.show(); got != c.want {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+}

@@ -23,9 +23,14 @@ func (c *Checker) defectOfReference(o, target *model.Operation) *truth.KnownGap 
 	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.VersionsMixForks)
 }
 
-// defectOfTypedMark explains why the text of an edit got the wrong mark.
-func (c *Checker) defectOfTypedMark(o *model.Operation) *truth.KnownGap {
-	return truth.GapIn(c.History.Truth.Host(o.Host), o.Life, truth.LinksSwallowText)
+// defectOfTypedMark explains why the text of an edit got the wrong mark. hasEqualAtEnd says that the text ends with it, and that
+// a mark of its left neighbour that does not grow has an equal that covers the end.
+func (c *Checker) defectOfTypedMark(o *model.Operation, hasEqualAtEnd bool) *truth.KnownGap {
+	host := c.History.Truth.Host(o.Host)
+	if known := truth.GapIn(host, o.Life, truth.ExtendsMarksAtEnd); known != nil && hasEqualAtEnd {
+		return known
+	}
+	return truth.GapIn(host, o.Life, truth.LinksSwallowText)
 }
 
 // defectOfUpdates explains wrong updates of a text, given the operations involved. Only a wrong order has two.

@@ -135,8 +135,12 @@ func (c *Checker) checkTypedMarks(o *model.Operation, text model.PropertyRef, ba
 	for gap := left + 1; gap <= right && !avoidable; gap++ {
 		avoidable = len(winners(marks, func(m *spec.Mark) bool { return m.CoversGap(gap) }).differences(want)) == 0
 	}
+	atEnd := winners(marks, func(m *spec.Mark) bool { return m.CoversGap(len(chars)) })
+	hasEqualAtEnd := right == len(chars) && slices.ContainsFunc(before.differences(want), func(name string) bool {
+		return bytes.Equal(before.value(name), atEnd.value(name))
+	})
 	name, excuse := wrong[0], cmp.Or(base.excuse, c.excuses.conflictingMarks.If(!avoidable))
-	p.FailUnless(excuse, report.At(o.At, o.Host).Ops(o.ID).Known(c.defectOfTypedMark(o)).
+	p.FailUnless(excuse, report.At(o.At, o.Host).Ops(o.ID).Known(c.defectOfTypedMark(o, hasEqualAtEnd)).
 		Want("%s", want.describe(name)).Got("%s", got.describe(name)),
 		"host %d signed operation %s (text.edit), whose text %q got the wrong mark %q between neighbours with %s and %s",
 		o.Host, o, excerpt([]rune(typed)), name, before.describe(name), after.describe(name))

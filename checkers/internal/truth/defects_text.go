@@ -14,7 +14,18 @@ const ShowsSecondCopies Gap = "shows-second-copies"
 // SplitRevealsText is a defect of apply_block_op in text that was typed into a deleted block.
 const SplitRevealsText Gap = "split-reveals-text"
 
+// ExtendsMarksAtEnd is a defect of edit_text at the end of a text in which one name is used both with and without growth.
+const ExtendsMarksAtEnd Gap = "extends-marks-at-end"
+
 func textDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V02, released.V03, released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: ExtendsMarksAtEnd, Build: build, FixedIn: "after " + released.V06,
+			What:       "extends a mark that does not grow to text typed at the end, if the deleted characters there have an equal mark that grows",
+			Properties: []string{"convergence/mark-boundaries"},
+			Instead:    "All replicas show the same text and marks.",
+		})
+	}
 	for _, build := range []string{released.V03, released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
 			Gap: SplitRevealsText, Build: build, FixedIn: "after " + released.V06,

@@ -25,7 +25,7 @@ func declareExcuses(t *report.Table) excuses {
 		signedOut:   t.Excuse("signed-out", "the task's user was not signed in at the requester"),
 		noKey:       t.Excuse("no-key", "the user may lack the key"),
 		rights:      t.Excuse("no-right", "a user may have lacked the right to write"),
-		invalidated: t.Excuse("invalidated", "an offer or an acceptance may be invalidated"),
+		invalidated: t.Excuse("invalidated", "an offer, an acceptance or an encrypted request to workers may be invalidated"),
 		revocation:  t.Excuse("revocation-in-doubt", "the revocation may not bind"),
 		unwilling:   t.Excuse("unwilling", "the worker had no device or no consent, or its user had set limits"),
 		otherSpace:  t.Excuse("other-space", "the user may consent in another space"),

@@ -236,6 +236,7 @@ func (d *taskLiveness) silenceExcuse(t, offer *model.Operation, asked []*model.O
 	ta, _ := model.DecodeArgs[model.TaskArgs](d.History.CBOR, t)
 	isMissing := func(o *model.Operation) bool { return !d.sets[h].Members.Has(o.Index) }
 	isUnreadable := func(o *model.Operation) bool { return !d.readsTask(h, o, d.end.At-d.History.Truth.Node.Patience) }
+	mayBeIgnored := func(o *model.Operation) bool { return o != t && o.Sealed != nil && !o.IsAlwaysValid() } // as readers must
 	return cmp.Or(
 		x.noOutput.If(d.hasNoOutput(&ta)),
 		d.requesterExcuse(t),
@@ -247,6 +248,7 @@ func (d *taskLiveness) silenceExcuse(t, offer *model.Operation, asked []*model.O
 		x.rights.If(d.mayLackRight(h, offer.Author)),
 		x.unwilling.If(!d.willing(h) || d.limited[h]),
 		x.busy.If(d.ranPrivate[h] || d.running[h] > 0),
+		x.invalidated.If(slices.ContainsFunc(asked, mayBeIgnored)),
 	)
 }
 

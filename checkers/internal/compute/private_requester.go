@@ -97,7 +97,8 @@ type attempt struct {
 	declined  string      // the reason
 	lacks     model.Lacks // of its worker, when the requester learned that it had declined
 	cancelled bool
-	started   int // steps
+	replaced  bool // its worker was drawn again while it gave no sign of life; a later sign does not revive it
+	started   int  // steps
 
 	traffic         traffic
 	inputStuckAfter time.Duration // while its worker pulls the input: when it may drop the job for lack of progress; else 0

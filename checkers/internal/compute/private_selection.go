@@ -201,11 +201,17 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 	t, identity := a.task, v.workerOf(a)
 	v.testDraw(h, t, identity, a.at)
 	why := v.unfit(t, a.peer, false)
-	if v.History.Identities[identity] && slices.ContainsFunc(t.attempts[t.first:], func(b *attempt) bool {
-		return b.role == step.TaskAssigned && b.life == a.life && v.workerOf(b) == identity &&
-			(b.awaited(a.at) || len(b.results) > 0 && b.results[0].timely && b.results[0].hasData && !t.multiStep())
-	}) {
-		why = "its identity already had the task"
+	for _, b := range t.attempts[t.first:] {
+		isOfSameWorker := b.role == step.TaskAssigned && b.life == a.life && v.workerOf(b) == identity
+		if !isOfSameWorker || b.replaced || !v.History.Identities[identity] {
+			continue
+		}
+		hasResult := len(b.results) > 0 && b.results[0].timely && b.results[0].hasData && !t.multiStep()
+		if b.awaited(a.at) || hasResult {
+			why = "its identity already had the task"
+		} else {
+			b.replaced = b.traffic.heardAt == 0
+		}
 	}
 	if why != "" && a.peer != t.host && v.rosterOf(t.space).borrowed[a.peer] {
 		v.p.eligibleWorker.Skip(borrowedAddress)

@@ -13,7 +13,7 @@ type Excuse struct {
 	isOff      bool
 }
 
-// Excuse declares an excuse for any of the checker's properties. Users type the name and plans store it, so it must not change.
+// Excuse declares an excuse for the properties that list it. Users type the name and plans store it, so it must not change.
 // A checker that declares one decides first: it calls Skip only for a case that it cannot evaluate, or that is not due or covered.
 func (t *Table) Excuse(name, reason string) *Excuse {
 	e := &Excuse{id: t.newID("excuse", name), reason: reason}
@@ -66,6 +66,9 @@ func (p *Property) FailUnless(e *Excuse, v Violation, format string, args ...any
 	case e == nil:
 		p.Check()
 		p.Fail(v, format, args...)
+	case len(p.excuses) > 0 && !slices.Contains(p.excuses, e):
+		p.Check()
+		p.Fail(v, format+" [excuse %s does not apply to this property]", append(slices.Clip(args), e.id)...)
 	case e.isOff:
 		p.Check()
 		p.Fail(v.Known(nil), format+" [excuse %s is off: %s]", append(slices.Clip(args), e.id, e.reason)...)

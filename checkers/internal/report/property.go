@@ -30,11 +30,12 @@ type declared struct {
 
 // Property is a declared property, and the counters of what its checker did about it. Only a Table makes one.
 type Property struct {
-	table  *Table
-	result sim.PropertyResult
-	first  sim.Violation
-	quiet  bool // see OnlyCount
-	known  int  // violations that known defects explain
+	table   *Table
+	result  sim.PropertyResult
+	excuses []*Excuse // the only ones that FailUnless accepts
+	first   sim.Violation
+	quiet   bool // see OnlyCount
+	known   int  // violations that known defects explain
 }
 
 // Declare gives a builder its properties. The function declares them in the table and returns them as the fields of a
@@ -74,20 +75,20 @@ func (t *Table) Topic(name string) *Table {
 	return &Table{declared: t.declared, topic: name}
 }
 
-// Safety declares a promise to users that something never happens.
-func (t *Table) Safety(name, statement string) *Property {
-	return t.declare(name, sim.Safety, statement)
+// Safety declares a promise to users that something never happens. As in the other classes, only the given excuses can apply to it.
+func (t *Table) Safety(name, statement string, excuses ...*Excuse) *Property {
+	return t.declare(name, sim.Safety, statement, excuses)
 }
 
 // Liveness declares a promise to users that something happens in time.
-func (t *Table) Liveness(name, statement string) *Property {
-	return t.declare(name, sim.Liveness, statement)
+func (t *Table) Liveness(name, statement string, excuses ...*Excuse) *Property {
+	return t.declare(name, sim.Liveness, statement, excuses)
 }
 
 // Conformance declares a rule of today's protocol. A scenario may waive it, so its violation must not imply that data
 // is lost, wrong or leaked.
-func (t *Table) Conformance(name, statement string) *Property {
-	return t.declare(name, sim.Conformance, statement)
+func (t *Table) Conformance(name, statement string, excuses ...*Excuse) *Property {
+	return t.declare(name, sim.Conformance, statement, excuses)
 }
 
 // usualReasons is how many reasons for skipping a property has room for before it allocates.
@@ -105,12 +106,12 @@ func (t *Table) newID(kind, name string) string {
 	return id
 }
 
-func (t *Table) declare(name string, class sim.PropertyClass, statement string) *Property {
+func (t *Table) declare(name string, class sim.PropertyClass, statement string, excuses []*Excuse) *Property {
 	id := t.newID("property", name)
 	if !strings.HasSuffix(statement, ".") {
 		panic("property " + id + ": a statement is a sentence with a full stop")
 	}
-	p := &Property{table: t}
+	p := &Property{table: t, excuses: excuses}
 	p.result.Property = sim.Property{ID: id, Class: class, Statement: statement, Topic: t.topic}
 	p.result.Skipped = make([]sim.Skip, 0, usualReasons)
 	t.properties = append(t.properties, p)

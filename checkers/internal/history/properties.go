@@ -15,7 +15,7 @@ type properties struct {
 }
 
 func declareProperties(t *report.Table, promises func(name string) bool) properties {
-	declare := func(class func(name, statement string) *report.Property, name, statement string) *property {
+	declare := func(class func(string, string, ...*report.Excuse) *report.Property, name, statement string) *property {
 		p := &property{class(name, statement), promises(name)}
 		if !p.promised {
 			p.OnlyCount("not promised")

@@ -34,22 +34,45 @@ func Names() (names []string) {
 	return names
 }
 
+// declarer is a checker that declares its properties.
+type declarer interface {
+	Properties() []sim.Property
+	Excuses() []sim.Excuse
+	ExcusesOf(property string) []sim.Excuse
+}
+
+func declarers() (list []declarer) {
+	for _, c := range suite.Candidates(&Truth{}, all.Catalog()) {
+		if d, ok := c.Checker.(declarer); ok {
+			list = append(list, d)
+		}
+	}
+	return list
+}
+
 // Properties lists the properties of all checkers that a run may have, in the order of Names.
 func Properties() (list []sim.Property) {
-	for _, c := range suite.Candidates(&Truth{}, all.Catalog()) {
-		if d, ok := c.Checker.(interface{ Properties() []sim.Property }); ok {
-			list = append(list, d.Properties()...)
-		}
+	for _, d := range declarers() {
+		list = append(list, d.Properties()...)
 	}
 	return list
 }
 
 // Excuses lists the circumstances in which checkers accept a violation, in the order of Names.
 func Excuses() (list []sim.Excuse) {
-	for _, c := range suite.Candidates(&Truth{}, all.Catalog()) {
-		if d, ok := c.Checker.(interface{ Excuses() []sim.Excuse }); ok {
-			list = append(list, d.Excuses()...)
-		}
+	for _, d := range declarers() {
+		list = append(list, d.Excuses()...)
 	}
 	return list
+}
+
+// ExcusesByProperty returns the only excuses that can apply to each property, by the property's id.
+func ExcusesByProperty() map[string][]sim.Excuse {
+	excuses := map[string][]sim.Excuse{}
+	for _, d := range declarers() {
+		for _, p := range d.Properties() {
+			excuses[p.ID] = d.ExcusesOf(p.ID)
+		}
+	}
+	return excuses
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/reference/checkers.md")
+var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/reference/checkers.md and internal/reference")
 
 // The lines of the page between which the tables stand.
 const (
@@ -50,6 +50,10 @@ func TestPropertyTablesAreCurrent(t *testing.T) {
 func propertyTables() string {
 	var b strings.Builder
 	var last sim.Property
+	excuses, hasExcuses := checkers.ExcusesByProperty(), map[table]bool{}
+	for _, p := range checkers.Properties() {
+		hasExcuses[tableOf(p)] = hasExcuses[tableOf(p)] || len(excuses[p.ID]) > 0
+	}
 	for _, p := range checkers.Properties() {
 		if p.Checker() != last.Checker() {
 			fmt.Fprintf(&b, "\n### %s\n", p.Checker())
@@ -58,15 +62,37 @@ func propertyTables() string {
 			if p.Topic != "" {
 				fmt.Fprintf(&b, "\n#### %s: %s\n", p.Checker(), p.Topic)
 			}
-			b.WriteString("\n| Property | Class | Statement |\n|---|---|---|\n")
+			if hasExcuses[tableOf(p)] {
+				b.WriteString("\n| Property | Class | Statement | [Excuses](#excuses) |\n|---|---|---|---|\n")
+			} else {
+				b.WriteString("\n| Property | Class | Statement |\n|---|---|---|\n")
+			}
 		}
-		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", p.ID, p.Class, strings.ReplaceAll(p.Statement, "|", `\|`))
+		fmt.Fprintf(&b, "| `%s` | %s | %s |", p.ID, p.Class, strings.ReplaceAll(p.Statement, "|", `\|`))
+		if hasExcuses[tableOf(p)] {
+			fmt.Fprintf(&b, " %s |", excuseNames(excuses[p.ID]))
+		}
+		b.WriteString("\n")
 		last = p
 	}
 	return b.String()
 }
 
-func sameTable(a, b sim.Property) bool { return a.Checker() == b.Checker() && a.Topic == b.Topic }
+func excuseNames(excuses []sim.Excuse) string {
+	var names []string
+	for _, e := range excuses {
+		_, name, _ := strings.Cut(e.ID, "/")
+		names = append(names, "`"+name+"`")
+	}
+	return strings.Join(names, ", ")
+}
+
+// table names the Markdown table of a property.
+type table struct{ checker, topic string }
+
+func tableOf(p sim.Property) table { return table{p.Checker(), p.Topic} }
+
+func sameTable(a, b sim.Property) bool { return tableOf(a) == tableOf(b) }
 
 // TestTopics checks what propertyTables relies on: a checker gives a topic to all its properties or to none, and declares
 // those of one topic together.

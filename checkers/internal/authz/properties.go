@@ -29,6 +29,7 @@ type policyProperties struct {
 }
 
 func declarePolicyProperties(t *report.Table) policyProperties {
+	x := declarePolicyExcuses(t)
 	return policyProperties{
 		authorizedAdmission: t.Safety("authorized-admission",
 			"A node admits an operation only if its author had the right and the quota for it in its causal past."),
@@ -39,7 +40,7 @@ func declarePolicyProperties(t *report.Table) policyProperties {
 		consistentAdmission: t.Safety("consistent-admission",
 			"A node admits an operation only if its parents are admissible and its space, chain and clock follow from them."),
 		justifiedRefusal: t.Safety("justified-refusal",
-			"A node never refuses an operation that the rules admit."),
+			"A node never refuses an operation that the rules admit.", x.misdirected),
 		completeInvalidation: t.Safety("complete-invalidation",
 			"A node invalidates every operation that a revocation, a fork, an ended grant or a quota leaves without effect."),
 		justifiedInvalidation: t.Safety("justified-invalidation",
@@ -55,23 +56,24 @@ func declarePolicyProperties(t *report.Table) policyProperties {
 		permittedDeletion: t.Safety("permitted-deletion",
 			"A deletion that an application's rules forbid has no effect on any replica."),
 		justifiedDenial: t.Safety("justified-denial",
-			"A node denies a request for lack of rights only if rights operations that it may have had forbid it."),
+			"A node denies a request for lack of rights only if rights operations that it may have had forbid it.", x.earlierVersion),
 		authorizedAcceptance: t.Safety("authorized-acceptance",
 			"A node accepts a request only if rights operations that it may have had allow it."),
 		sealedPolicies: t.Safety("sealed-policies",
-			"Under charter version 3, a node signs an encrypted write only if a policy of its author permits the plaintext."),
+			"Under charter version 3, a node signs an encrypted write only if a policy of its author permits the plaintext.", x.earlierVersion),
 		validOwnHeaders: t.Safety("valid-own-headers",
 			"A node never denies a request because the header or the signature that it made for it is invalid."),
 		grantExpiry: t.Liveness("grant-expiry",
-			"A time-limited grant expires on time if most timekeepers are honest and their clocks are right."),
+			"A time-limited grant expires on time if most timekeepers are honest and their clocks are right.", x.strandedGrant, x.noTimekeepers, x.wrongClocks),
 		truthfulTime: t.Safety("truthful-time",
-			"An honest timekeeper with a correct clock never attests a time more than a second ahead."),
+			"An honest timekeeper with a correct clock never attests a time more than a second ahead.", x.wrongClocks),
 		allowedWorkKept: t.Safety("allowed-work-kept",
-			"No node invalidates a write that the accepted grants, demotions and renewals permitted until the end of the run."),
+			"No node invalidates a write that the accepted grants, demotions and renewals permitted until the end of the run.",
+			x.firstCharter, x.lateRenewal, x.overQuota),
 		devicesRevoked: t.Safety("devices-revoked",
 			"A revocation of other users also names their linked devices that its node knows."),
 		departureKeepsWork: t.Safety("departure-keeps-work",
-			"A departure from a space or room that asks for `final` follows its user's writes that were durable on beacons."),
+			"A departure from a space or room that asks for `final` follows its user's writes that were durable on beacons.", x.forgottenByBeacons),
 		lossesReported: t.Safety("losses-reported",
 			"At the end, a node shows its user exactly their writes that lost their effect, each with a true reason and its content."),
 		lossesWatched: t.Liveness("losses-watched",
@@ -79,8 +81,8 @@ func declarePolicyProperties(t *report.Table) policyProperties {
 		signedInAuthor: t.Safety("signed-in-author",
 			"A node signs operations only in the name of the identity that is signed in."),
 		stableDeviceKey: t.Safety("stable-device-key",
-			"A node keeps signing with one device key for as long as it keeps its disk."),
-		excuses: declarePolicyExcuses(t),
+			"A node keeps signing with one device key for as long as it keeps its disk.", x.deviceKeyLost),
+		excuses: x,
 	}
 }
 

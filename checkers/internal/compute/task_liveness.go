@@ -311,11 +311,11 @@ func (d *taskLiveness) checkConsentHonoured() {
 		case !known && !r.HostDown:
 			p.Skip("not observable: the host has reported nothing")
 		case r.On:
-			p.FailUnless(d.consentExcuse(r), report.At(r.RepliedAt, h).Event(r.Event),
+			d.props.consentHonoured.FailUnless(d.consentExcuse(r), report.At(r.RepliedAt, h).Event(r.Event),
 				"host %d still reported that it may not compute after its user gave consent at %v", h, r.RepliedAt)
 		default:
 			excuse := cmp.Or(d.excuse.hostDown.If(r.HostDown && !d.survivesRestart(r)), d.excuse.otherSpace.If(d.mayConsentElsewhere(h)))
-			p.FailUnless(excuse, report.At(r.RepliedAt, h).Event(r.Event),
+			d.props.withdrawalHonoured.FailUnless(excuse, report.At(r.RepliedAt, h).Event(r.Event),
 				"host %d still reported that it may compute after its user withdrew consent at %v", h, r.RepliedAt)
 		}
 	}

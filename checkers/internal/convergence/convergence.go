@@ -102,8 +102,8 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 		missingSeries:  sim.Series{Name: "operations missing per replica", Unit: ""},
 	}
 	c.props = report.Declare(&c.Builder, func(t *report.Table) properties {
-		own := declareProperties(t)
 		c.excuses = declareExcuses(t)
+		own := declareProperties(t, c.excuses)
 		c.startOracles(t)
 		return own
 	})

@@ -15,8 +15,8 @@ func (c *Checker) startOracles(t *report.Table) {
 	c.projections = make([]*apps.ProjectionOracle, len(c.catalog.Apps))
 	common := t.Topic("all applications")
 	shared := apps.DeclareSharedProperties(common)
-	c.roles = newRoleFreshness(common)
-	c.patches = newViewPatches(common)
+	c.roles = newRoleFreshness(common, c.excuses)
+	c.patches = newViewPatches(common, c.excuses)
 	for i := range c.oracles {
 		own := t.Topic(c.catalog.Apps[i].Name)
 		if newOracle := c.catalog.Apps[i].NewOracle; newOracle != nil {

@@ -46,9 +46,9 @@ type shownRoles struct {
 	roles []timed[string]
 }
 
-func newRoleFreshness(t *report.Table) roleFreshness {
+func newRoleFreshness(t *report.Table, x excuses) roleFreshness {
 	return roleFreshness{open: map[sim.HostID][]*roleWatch{}, property: t.Liveness("app-role-freshness",
-		"Soon after a node applies the operation that changes or ends its user's role, every subscribed view of an application says so.")}
+		"Soon after a node applies the operation that changes or ends its user's role, every subscribed view of an application says so.", x.roleChangedAgain)}
 }
 
 func (f *roleFreshness) close(h sim.HostID, at time.Duration) {

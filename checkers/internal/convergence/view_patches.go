@@ -32,9 +32,9 @@ type patchedView struct {
 	firstTwin []byte // what the twin showed when the subscription began, until it shows something else
 }
 
-func newViewPatches(t *report.Table) viewPatches {
+func newViewPatches(t *report.Table, x excuses) viewPatches {
 	return viewPatches{
-		property: t.Safety("app-patches", "The patches of a subscription add up to the view that a subscription without patches shows."),
+		property: t.Safety("app-patches", "The patches of a subscription add up to the view that a subscription without patches shows.", x.hostDown),
 		whole:    map[twinKey]*model.Request{}, byID: map[model.RequestID]*patchedView{},
 	}
 }

@@ -45,13 +45,20 @@ type properties struct {
 }
 
 func declareProperties(t *report.Table) properties {
+	x := declareExcuses(t)
+	all := []*report.Excuse{
+		x.noCheckpoints, x.beforeUpgrade, x.version, x.partly, x.proposed, x.undone, x.swept,
+		x.notDurable, x.invalidated, x.task, x.noEraser, x.noQuorum, x.byzantine,
+	}
 	return properties{
-		excuses: declareExcuses(t),
+		excuses: x,
 		notShown: t.Liveness("not-shown",
-			"After its deletion and the retention, or after its author has had it erased, a text is in no reply or view of an honest host that has caught up."),
+			"After its deletion and the retention, or after its author has had it erased, a text is in no reply or view of an honest host that has caught up.",
+			all...),
 		notStored: t.Liveness("not-stored",
-			"By then it is in no record of that host's disk, be it a pack, a cache or an index, and not in its journal or graph in memory, even encrypted."),
-		notSent: t.Liveness("not-sent", "By then it is in no frame that the host sends, even encrypted."),
+			"By then it is in no record of that host's disk, be it a pack, a cache or an index, and not in its journal or graph in memory, even encrypted.",
+			all...),
+		notSent: t.Liveness("not-sent", "By then it is in no frame that the host sends, even encrypted.", all...),
 	}
 }
 

@@ -45,14 +45,18 @@ type properties struct {
 }
 
 func declareProperties(t *report.Table) properties {
+	x := declareExcuses(t)
 	return properties{
-		excuses: declareExcuses(t),
+		excuses: x,
 		final: t.Safety("final-text-shown",
-			"At the end, a text that was final is in its readers' application views, unless an entitled user asked to remove or replace it, or its container is in the trash."),
+			"At the end, a text that was final is in its readers' application views, unless an entitled user asked to remove or replace it, or its container is in the trash.",
+			x.sourceChanged, x.linked, x.retention, x.disksLost, x.byzantine),
 		durable: t.Safety("durable-text-recoverable",
-			"The same holds for a text that was only durable, except that its author's `view_invalidated` may list the write instead."),
+			"The same holds for a text that was only durable, except that its author's `view_invalidated` may list the write instead.",
+			x.sourceChanged, x.linked, x.retention, x.disksLost, x.byzantine),
 		own: t.Safety("own-text-shown",
-			"After a restart, a tab that was over its storage budget shows the texts that it accepted from its user, also before it has caught up."),
+			"After a restart, a tab that was over its storage budget shows the texts that it accepted from its user, also before it has caught up.",
+			x.byzantine, x.ownDisk, x.refused, x.crowded, x.rightLost, x.quota),
 	}
 }
 

@@ -27,16 +27,18 @@ type availabilityProperties struct {
 }
 
 func declareAvailability(t *report.Table) availabilityProperties {
+	x := declareExcuses(t)
 	return availabilityProperties{
-		excuses: declareExcuses(t),
+		excuses: x,
 		quorumRequired: t.Safety("quorum-required",
 			"A node that is cut off from a quorum of beacons serves no quorum read and reports no write as durable."),
 		admissibleAnswers: t.Safety("admissible-answers",
 			"A view across spaces is built from admissible operations of exactly the spaces that it names."),
 		completeAnswers: t.Safety("complete-answers",
-			"A view across spaces has all that the honest replicas had, apart from the lag that a priority subgraph or a stale answer may have."),
+			"A view across spaces has all that the honest replicas had, apart from the lag that a priority subgraph or a stale answer may have.",
+			x.byzantine, x.restarted, x.retired),
 		correctQueries: t.Safety("correct-queries",
-			"A query across spaces returns what the reference model computes from the same operations."),
+			"A query across spaces returns what the reference model computes from the same operations.", x.byzantine),
 		admissibleCache: t.Safety("admissible-cache",
 			"A node caches only admissible operations of spaces that it does not replicate."),
 		cacheQuota: t.Safety("cache-quota",
@@ -46,15 +48,16 @@ func declareAvailability(t *report.Table) availabilityProperties {
 		boundedWait: t.Liveness("bounded-wait",
 			"A request that needs other hosts gets a reply within a round, even if only to say that the result is unknown."),
 		quorumServes: t.Liveness("quorum-serves",
-			"A quorum read or a durable write is served within a round if a quorum of beacons is reachable."),
+			"A quorum read or a durable write is served within a round if a quorum of beacons is reachable.",
+			x.noQuorum, x.congested, x.recoveryBlocked, x.content),
 		migrationCompletes: t.Liveness("migration-completes",
-			"At the end, no node still depends on beacons that were to be replaced."),
+			"At the end, no node still depends on beacons that were to be replaced.", x.noHonestQuorum, x.outsideCore, x.noCoreQuorum),
 		queriesAccepted: t.Liveness("queries-accepted",
 			"A node does not deny a well-formed query or other view across spaces that it may read."),
 		remoteFetch: t.Liveness("remote-fetch",
-			"A view across spaces is served fresh if replicas of each space are reachable."),
+			"A view across spaces is served fresh if replicas of each space are reachable.", x.unreachable),
 		priorityReplication: t.Liveness("priority-replication",
-			"A priority beacon stores each operation of its subgraph soon after all full replicas have it."),
+			"A priority beacon stores each operation of its subgraph soon after all full replicas have it.", x.priorityFault),
 	}
 }
 

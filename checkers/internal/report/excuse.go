@@ -37,11 +37,18 @@ func (t *Table) findExcuse(id string) *Excuse {
 }
 
 // Excuses lists the declared excuses.
-func (b *Builder) Excuses() (list []sim.Excuse) {
+func (b *Builder) Excuses() []sim.Excuse {
 	if b.table == nil {
 		return nil
 	}
-	for _, e := range b.table.excuses {
+	return describe(b.table.excuses)
+}
+
+// ExcusesOf lists the excuses of one of the declared properties.
+func (b *Builder) ExcusesOf(id string) []sim.Excuse { return describe(b.table.find(id).excuses) }
+
+func describe(excuses []*Excuse) (list []sim.Excuse) {
+	for _, e := range excuses {
 		list = append(list, sim.Excuse{ID: e.id, Reason: e.reason})
 	}
 	return list
@@ -60,13 +67,13 @@ func (b *Builder) TurnOff(id string) {
 
 // FailUnless counts one case in which the property did not hold: as excused, or else like Check and Fail. Pass the first excuse
 // that applies, or nil. Neither a further excuse nor a known defect steps in for one that is off, so a run that counts an excuse
-// fails without it.
+// fails without it. An excuse that the property does not list excuses nothing; TestPropertyTablesMatchTheSource finds such a call.
 func (p *Property) FailUnless(e *Excuse, v Violation, format string, args ...any) {
 	switch {
 	case e == nil:
 		p.Check()
 		p.Fail(v, format, args...)
-	case len(p.excuses) > 0 && !slices.Contains(p.excuses, e):
+	case !slices.Contains(p.excuses, e):
 		p.Check()
 		p.Fail(v, format+" [excuse %s does not apply to this property]", append(slices.Clip(args), e.id)...)
 	case e.isOff:

@@ -12,6 +12,7 @@ import (
 func excusedRun(off string) sim.Verdict {
 	b, p := demo()
 	down, full := b.table.Excuse("down", "host down"), b.table.Excuse("full", "disk 100 % full")
+	p.kept.excuses = []*Excuse{down, full}
 	b.TurnOff(off)
 	known := At(1).Known(&truth.KnownGap{Properties: []string{"demo/kept"}})
 	p.kept.Check()
@@ -42,5 +43,28 @@ func TestAnExcuseThatIsOffFailsDespiteAKnownDefect(t *testing.T) {
 	p := v.Properties[0]
 	if v.Outcome != sim.Fail || v.Why != want || p.Checked != 3 || p.Held != 1 || len(p.Excused) != 1 {
 		t.Errorf("got %v (%s) with %+v", v.Outcome, v.Why, p)
+	}
+}
+
+func TestAPropertyRefusesAnExcuseThatItDoesNotList(t *testing.T) {
+	b := &Builder{CheckerName: "demo"}
+	var down *Excuse
+	p := Declare(b, func(t *Table) [3]*Property {
+		down = t.Excuse("down", "host down")
+		full := t.Excuse("full", "disk full")
+		return [...]*Property{t.Safety("listed", "A.", full, down), t.Liveness("other", "B.", full), t.Conformance("none", "C.")}
+	})
+	for _, property := range p {
+		property.FailUnless(down, At(1), "host %d lost it", 7)
+	}
+	v := b.Build(sim.End{}, "all")
+	for i, violated := range []int{0, 1, 1} {
+		if got := v.Properties[i]; got.Violated != violated || len(got.Excused) != 1-violated {
+			t.Errorf("got %+v, want %d violated", got, violated)
+		}
+	}
+	const want = "demo/other: host 7 lost it [excuse demo/down does not apply to this property]"
+	if v.Outcome != sim.Fail || v.Violations[0].String() != want {
+		t.Errorf("got %v (%s), want a failure with %q", v.Outcome, v.Why, want)
 	}
 }

@@ -67,12 +67,15 @@ type properties struct {
 }
 
 func declareProperties(t *report.Table) properties {
+	x := declareExcuses(t)
+	all := []*report.Excuse{x.byzantine, x.roomInvalidated, x.oldWriter, x.contested, x.unknownRoom}
 	return properties{
-		excuses: declareExcuses(t),
+		excuses: x,
 		notShown: t.Safety("not-shown",
-			"No reply shows a text to a user outside its audience, and neither do the graph and the views of such a user at the end."),
+			"No reply shows a text to a user outside its audience, and neither do the graph and the views of such a user at the end.", all...),
 		notReadable: t.Safety("not-readable",
-			"No host outside a text's audience can read its operation, or any copy in its frames and on its disk, with the keys that its users were given."),
+			"No host outside a text's audience can read its operation, or any copy in its frames and on its disk, with the keys that its users were given.",
+			all...),
 	}
 }
 

@@ -49,9 +49,6 @@ func NewAgreement(h *model.History) *Agreement {
 	return a
 }
 
-// Name implements sim.Checker.
-func (a *Agreement) Name() string { return a.CheckerName }
-
 // Wants implements sim.Checker.
 func (a *Agreement) Wants() sim.Kinds { return a.History.WantedEvents() }
 

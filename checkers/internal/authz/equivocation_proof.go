@@ -39,9 +39,6 @@ func NewEvidence(h *model.History) *Evidence {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Evidence) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Evidence) Wants() sim.Kinds { return c.History.WantedEvents() }
 

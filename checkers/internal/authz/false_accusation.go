@@ -50,9 +50,6 @@ func NewFraming(h *model.History) *Framing {
 	return f
 }
 
-// Name implements sim.Checker.
-func (f *Framing) Name() string { return f.CheckerName }
-
 // Wants implements sim.Checker.
 func (f *Framing) Wants() sim.Kinds { return f.History.WantedEvents() }
 

@@ -51,9 +51,6 @@ func NewPolicy(h *model.History) *Policy {
 	return p
 }
 
-// Name implements sim.Checker.
-func (p *Policy) Name() string { return p.CheckerName }
-
 // Wants implements sim.Checker.
 func (p *Policy) Wants() sim.Kinds { return p.History.WantedEvents() }
 

@@ -106,9 +106,6 @@ func (c *Conservation) overlayOf(space decode.Key) *overlay {
 	return nil
 }
 
-// Name implements sim.Checker.
-func (c *Conservation) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Conservation) Wants() sim.Kinds {
 	return c.History.WantedEvents() | sim.OnPacket | sim.OnSend | sim.OnDrained | model.ConnEvents

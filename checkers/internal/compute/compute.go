@@ -90,9 +90,6 @@ func New(b *model.History) *Checker {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	kinds := c.History.WantedEvents() | sim.OnRun | sim.OnJobDone | sim.OnLoaded

@@ -110,9 +110,6 @@ func New(h *model.History, catalog *apps.Catalog) *Checker {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	return c.History.WantedEvents() | sim.OnRun | sim.OnJobDone | sim.OnSend | sim.OnCommit

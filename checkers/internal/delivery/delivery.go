@@ -120,9 +120,6 @@ func (d *Checker) KeepDeliveries() { d.keepsAll = true }
 // UnissuedRequests returns the times at which clients made requests to hosts that were down.
 func (d *Checker) UnissuedRequests() []time.Duration { return d.unissued }
 
-// Name implements sim.Checker.
-func (d *Checker) Name() string { return d.CheckerName }
-
 // Wants implements sim.Checker.
 func (d *Checker) Wants() sim.Kinds {
 	return d.History.WantedEvents() | sim.OnUnissued | sim.OnLoaded | sim.OnCommit | sim.OnPacket | sim.OnSend | sim.OnDrained | model.ConnEvents

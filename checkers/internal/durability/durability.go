@@ -85,9 +85,6 @@ func New(b *model.History) *Checker {
 	return d
 }
 
-// Name implements sim.Checker.
-func (d *Checker) Name() string { return d.CheckerName }
-
 // Wants implements sim.Checker.
 func (d *Checker) Wants() sim.Kinds {
 	return d.History.WantedEvents() | sim.OnCommit | sim.OnUnissued | model.ConnEvents | model.StallEvents

@@ -91,9 +91,6 @@ func New(h *model.History) *Checker {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	return c.history.WantedEvents() | sim.OnSend | sim.OnConnDown | sim.OnClose

@@ -57,9 +57,6 @@ func New(t *truth.Truth) *Checker {
 
 func (c *Checker) promises(name string) bool { return slices.Contains(c.truth.Promises, name) }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds { return sim.OnRequest | sim.OnReply }
 

@@ -74,9 +74,6 @@ func New(h *model.History) *Checker {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker. Of the inputs other than requests, it only notes that one has come.
 func (c *Checker) Wants() sim.Kinds {
 	return c.history.WantedEvents() | sim.OnPacket | sim.OnTimer | sim.OnLoaded | sim.OnJobDone

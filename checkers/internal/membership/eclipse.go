@@ -50,9 +50,6 @@ func NewEclipse(overlay *Overlay) *Eclipse {
 	return c
 }
 
-// Name implements sim.Checker.
-func (*Eclipse) Name() string { return "eclipse" }
-
 // Wants implements sim.Checker. Eclipse needs no events of its own.
 func (*Eclipse) Wants() sim.Kinds { return 0 }
 

@@ -73,9 +73,6 @@ func NewOverlay(t *truth.Truth, conns *model.Connections) *Overlay {
 	return o
 }
 
-// Name implements sim.Checker.
-func (o *Overlay) Name() string { return o.CheckerName }
-
 // Wants implements sim.Checker.
 func (o *Overlay) Wants() sim.Kinds {
 	kinds := model.ConnEvents | sim.OnNote

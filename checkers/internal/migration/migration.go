@@ -105,9 +105,6 @@ func New(history *model.History) *Checker {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	if !c.History.Truth.AllWork(truth.KnownFormat, truth.Forever) {

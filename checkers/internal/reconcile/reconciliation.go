@@ -142,9 +142,6 @@ func (r *Checker) link(h sim.HostID, conn step.Conn, space decode.Key) *link {
 	return l
 }
 
-// Name implements sim.Checker.
-func (r *Checker) Name() string { return r.CheckerName }
-
 // Wants implements sim.Checker.
 func (r *Checker) Wants() sim.Kinds {
 	return r.History.WantedEvents() | sim.OnLoaded | sim.OnPacket | sim.OnSend | model.ConnEvents

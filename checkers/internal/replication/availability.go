@@ -62,9 +62,6 @@ func NewAvailability(b *model.History) *Availability {
 	return a
 }
 
-// Name implements sim.Checker.
-func (a *Availability) Name() string { return a.CheckerName }
-
 // Wants implements sim.Checker.
 func (a *Availability) Wants() sim.Kinds { return a.History.WantedEvents() }
 

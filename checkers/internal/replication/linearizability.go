@@ -63,9 +63,6 @@ func NewLinearizability(b *model.History) *Linearizability {
 	return l
 }
 
-// Name implements sim.Checker.
-func (l *Linearizability) Name() string { return l.CheckerName }
-
 // Wants implements sim.Checker.
 func (l *Linearizability) Wants() sim.Kinds { return l.History.WantedEvents() }
 

@@ -37,6 +37,9 @@ type Measured = struct {
 	Total      int
 }
 
+// Name implements sim.Checker for the checker that embeds the builder.
+func (t *Builder) Name() string { return t.CheckerName }
+
 // Distributions returns the values behind the verdict's percentile metrics.
 func (t *Builder) Distributions() []Measured { return t.distributions }
 

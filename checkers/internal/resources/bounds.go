@@ -93,9 +93,6 @@ func (b *Bounds) limit(e *sim.Event, limit truth.Limit) int {
 	return truth.LimitOf(b.hosts[e.Host].limits, limit)
 }
 
-// Name implements sim.Checker.
-func (b *Bounds) Name() string { return b.CheckerName }
-
 // Wants implements sim.Checker.
 func (b *Bounds) Wants() sim.Kinds {
 	return model.ConnEvents | sim.OnRead | sim.OnLoaded | sim.OnPacket | sim.OnSend | sim.OnDrained | sim.OnSetTimer | sim.OnTimer | sim.OnNote

@@ -95,9 +95,6 @@ func New(t *truth.Truth, conns *model.Connections) *Checker {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	return sim.OnCommit | sim.OnCommitted | sim.OnRun | sim.OnJobDone | sim.OnRequest | sim.OnReply | sim.OnNote |

@@ -104,9 +104,6 @@ func New(h *model.History) *Checker {
 	return c
 }
 
-// Name implements sim.Checker.
-func (c *Checker) Name() string { return c.CheckerName }
-
 // Wants implements sim.Checker.
 func (c *Checker) Wants() sim.Kinds {
 	return c.history.WantedEvents() | sim.OnPacket | sim.OnCommit | sim.OnConnDown | sim.OnClose

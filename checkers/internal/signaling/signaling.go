@@ -75,9 +75,6 @@ func New(t *truth.Truth, conns *model.Connections) *Checker {
 	return s
 }
 
-// Name implements sim.Checker.
-func (s *Checker) Name() string { return s.CheckerName }
-
 // Wants implements sim.Checker.
 func (s *Checker) Wants() sim.Kinds {
 	return model.ConnEvents | sim.OnDescribe | sim.OnDescribed | sim.OnPacket | sim.OnSend | sim.OnCommit | sim.OnRun

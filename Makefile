@@ -19,10 +19,10 @@ export GOFLAGS := $(filter-out $(FAST_FLAGS),$(shell go env GOFLAGS)) $(FAST_FLA
 unexport GIT_DIR GIT_COMMON_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_PREFIX
 export GIT_OPTIONAL_LOCKS := 0
 
-.PHONY: help run live web external compare quick test test-all check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build lean clean
+.PHONY: help run live web external compare quick test test-all transcripts check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build lean clean
 
 help: ## list the targets
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-9s %s\n", $$1, $$2 }'
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-11s %s\n", $$1, $$2 }'
 	@echo '  GPU=off leaves out what needs a Vulkan driver or ONNX Runtime, and BROWSER=off what needs Chromium'
 	@echo '  DEBUG=1 builds the command for a debugger'
 
@@ -44,7 +44,7 @@ compare: build external ## run one workload with the same faults on LGOS, GUN an
 	cd scenarios/examples/external && for scenario in compare.yaml compare-clocks.yaml; do $(CURDIR)/$(SIM) compare $$scenario gun.yaml yjs.yaml --seeds 1..3 --allow-exec || exit; echo; done
 
 # The compiler then spends less time on collecting garbage.
-build lean web dist quick test test-all mutants: export GOGC ?= 400
+build lean web dist quick test test-all transcripts mutants: export GOGC ?= 400
 
 quick: ## for use while editing, about 2 minutes: gofmt, eight scenarios, and the unit tests of the node, checkers and engine
 	@scripts/test.sh quick
@@ -54,6 +54,12 @@ test: ## what CI runs, the same on every commit, in about 21 minutes on 2 slow c
 
 test-all: ## make test with the slow tests, every digest, every build, every mutant and the race detector (RESUME=1 continues)
 	@scripts/test.sh all
+
+# internal/transcript tests that no package is missing here, and lists those that are left alone.
+transcripts: ## after a change of the node: rewrite the tests' transcripts and the generated reference pages
+	go test -vet=off -run '^Test(Stories|Broadcast|Transcripts)$$' ./node ./node/compute ./node/gossip ./node/journal ./node/rights ./sim ./scenarios/explain -rewrite
+	go test -vet=off -run 'PropertyTables|FeatureTable' ./checkers ./checkers/internal/apps/all -update-docs
+	go test -vet=off -run GeneratedFilesAreCurrent ./scenarios/internal/refgen -update
 
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
 STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(GIT_OPTIONAL_LOCKS=0 git status --porcelain)" ] || c=$$c-dirty; echo $$c; })

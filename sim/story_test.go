@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/datadriven"
+	"github.com/lifegraph-os/lgos-sim/internal/transcript"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -190,7 +191,7 @@ func (c *transcriber) Verdict(End) Verdict { return Verdict{Checked: len(c.out)}
 // Stories: the first line of a case gives options, each further line "HOST LIFE AFTER ACT; ACT" or a line of a plan.
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata/stories", func(t *testing.T, path string) {
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+		transcript.Run(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			hosts, quota, ledger := 2, 0, false
 			net := netsim.Config{Sites: netsim.Fixed(50 * time.Millisecond)}
 			for _, a := range d.CmdArgs {

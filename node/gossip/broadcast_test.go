@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/lifegraph-os/lgos-sim/internal/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -201,7 +202,7 @@ func (c *caster) read(b []byte) string {
 
 // TestBroadcast runs scripts on one node, each with a strategy and a number of peers.
 func TestBroadcast(t *testing.T) {
-	datadriven.RunTest(t, "testdata/broadcast", func(t *testing.T, d *datadriven.TestData) (story string) {
+	transcript.Run(t, "testdata/broadcast", func(t *testing.T, d *datadriven.TestData) (story string) {
 		var peers int
 		d.ScanArgs(t, "peers", &peers)
 		c := newCaster(map[string]Strategy{"flood": Flood{}, "paper": &Plumtree{Threshold: 3}, "plumtree": DefaultPolicy().Strategy(), "gossipsub": new(GossipSub)}[d.Cmd], peers)

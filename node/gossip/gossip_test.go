@@ -10,6 +10,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/lifegraph-os/lgos-sim/internal/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -152,7 +153,7 @@ func describe(b []byte) string {
 
 // TestTranscripts lets two sides, a and b, compare their operations.
 func TestTranscripts(t *testing.T) {
-	datadriven.RunTest(t, "testdata/compare", func(t *testing.T, d *datadriven.TestData) string {
+	transcript.Run(t, "testdata/compare", func(t *testing.T, d *datadriven.TestData) string {
 		store, names := op.NewStore(8<<20), map[op.ID]string{}
 		a, b := newSide("a", 1, store, names, 1), newSide("b", 2, store, names, 1)
 		said := ""

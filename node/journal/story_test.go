@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+	"github.com/lifegraph-os/lgos-sim/internal/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -38,7 +39,7 @@ func TestStories(t *testing.T) {
 		store := op.NewStore(1 << 20)
 		s := &story{t: t, host: newHost(t, store, 100), writers: map[string]*writer{}, ops: map[string]*op.Operation{}, names: map[op.ID]string{}}
 		s.name("genesis", s.host.l.Entries[0].Op)
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string { return s.run(d) })
+		transcript.Run(t, path, func(t *testing.T, d *datadriven.TestData) string { return s.run(d) })
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -238,7 +239,7 @@ func (g *stage) roles(p *player) []byte {
 func TestStories(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		g := newStage()
-		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+		transcript.Run(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			var said []string
 			arg := func(key string) (v string) {
 				d.MaybeScanArgs(t, key, &v)

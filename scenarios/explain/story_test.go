@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/lifegraph-os/lgos-sim/internal/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -83,7 +84,7 @@ func mask(text string) string {
 
 // TestTranscripts compares the explanations of planted bugs with testdata/story.
 func TestTranscripts(t *testing.T) {
-	datadriven.RunTest(t, "testdata/story", func(t *testing.T, d *datadriven.TestData) string {
+	transcript.Run(t, "testdata/story", func(t *testing.T, d *datadriven.TestData) string {
 		opts := Options{Tries: 2}
 		bug := ""
 		for _, a := range d.CmdArgs {

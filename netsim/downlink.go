@@ -49,7 +49,7 @@ func (n *Network) ArriveSince(began, now time.Duration, h HostID, size int) time
 		if u.free <= now {
 			u.rate = u.ps
 		}
-		n.serialise(u, now, int64(segmentsOf(size)+1)/2*n.header, u.rate)
+		n.serialise(u, now, int64(n.AckBytes(size)), u.rate)
 	}
 	return n.ArriveUnacknowledged(began, now, h, size)
 }

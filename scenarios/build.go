@@ -208,6 +208,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if b.truth.External {
 		b.config.Classify, b.config.Classes = nil, nil
 	}
+	if set.Links != nil {
+		b.config.Links, b.config.Workers = set.Links, 0
+	}
 	if set.NoHashes {
 		b.config.KeepEvents = 0
 	}

@@ -39,7 +39,7 @@ func IgnoredSettings(s Scenario, set Settings) (ignored []IgnoredSetting) {
 		return nil
 	}
 	set.Stop = stopAtLimits(set, time.Now())
-	set.Seat, set.Observe, set.Say = nil, nil, nil // they belong to the run itself
+	set.Seat, set.Observe, set.Links, set.Say = nil, nil, nil, nil // they belong to the run itself
 	rules := settingRules()
 	var b *builder
 	for _, key := range slices.Sorted(maps.Keys(set.Set)) {

@@ -30,7 +30,7 @@ func (b *builder) rehearse() (*sim.World, *sim.Result, error) {
 	c := b.simConfig()
 	c.Checkers, c.Record, c.Tape, c.Until, c.Progress = nil, nil, nil, nil, nil
 	c.KeepEvents, c.Workers, c.ConcurrentCheckers = 0, 0, false
-	c.UntilTriggered = true
+	c.Links, c.UntilTriggered = nil, true
 	return b.simulate(c)
 }
 

@@ -40,6 +40,9 @@ type Config struct {
 	Poison     bool     // overwrite pooled structs after use, and check that sent bytes are never modified
 	Until      *Key     // stop after the event with this key or, if a host's key names none, after that instant
 
+	// Links, if not nil, observes the hosts' links. It needs the sequential engine.
+	Links LinkObserver
+
 	// Perturb, if its Luck is not 0, changes the network seed and the entropy of boots from a given time onward. Every
 	// host's history before that time is bit-identical to the unperturbed run.
 	Perturb Perturb
@@ -158,6 +161,9 @@ func (c *Config) check() error {
 	}
 	if c.Workers > 0 && c.Tape != nil {
 		return fmt.Errorf("sim: Tape requires Workers 0, because it receives all hosts' inputs in order")
+	}
+	if c.Workers > 0 && c.Links != nil {
+		return fmt.Errorf("sim: Links requires Workers 0")
 	}
 	if c.Workers > 0 && c.UntilTriggered {
 		return fmt.Errorf("sim: UntilTriggered requires Workers 0")

@@ -103,7 +103,7 @@ func (w *World) fillWindow(id HostID, h *host, c *conn) {
 		if !s.fits(bytes) {
 			return
 		}
-		at, kept := w.departSegment(id, h, c, p, bytes)
+		at, kept := w.departSegment(id, h, c, p, bytes, false)
 		if s.offset == 0 {
 			s.began = append(s.began, w.buf[0].At)
 		}
@@ -139,7 +139,7 @@ func (w *World) retransmit(id HostID, h *host, c *conn) bool {
 		if x.state == holeQueued && !s.fits(x.bytes) {
 			return false
 		}
-		at, kept := w.departSegment(id, h, c, o.list[x.message-s.first], x.bytes)
+		at, kept := w.departSegment(id, h, c, o.list[x.message-s.first], x.bytes, true)
 		if !kept {
 			s.lostAgain(now, at, &s.holes[i])
 			continue
@@ -156,9 +156,9 @@ func (w *World) retransmit(id HostID, h *host, c *conn) bool {
 
 // departSegment passes a segment of a message to the network. It returns when the segment has passed the receiver's
 // downlink or, if it is lost, when it has left the host.
-func (w *World) departSegment(id HostID, h *host, c *conn, of segment, bytes int) (at int64, kept bool) {
+func (w *World) departSegment(id HostID, h *host, c *conn, of segment, bytes int, again bool) (at int64, kept bool) {
 	c.out.stream.burst -= bytes
-	a := w.departPart(id, h, c, of.ref, bytes)
+	a := w.departPart(id, h, c, &w.payloads.list[of.ref], bytes, again)
 	if a.Lost != netsim.Kept {
 		return int64(max(w.now, w.net.PathFree(id, c.peer))), false
 	}
@@ -167,15 +167,18 @@ func (w *World) departSegment(id HostID, h *host, c *conn, of segment, bytes int
 
 // departPart passes some bytes of a payload to the network, as a packet that is never duplicated or delivered corrupt. The
 // ledger counts it only if it is lost, since a message that arrives counts as one packet.
-func (w *World) departPart(id HostID, h *host, c *conn, ref uint32, bytes int) *netsim.Arrival {
+func (w *World) departPart(id HostID, h *host, c *conn, body *payload, bytes int, again bool) *netsim.Arrival {
 	w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: bytes, Reliable: true})
 	c.n++
 	a := &w.buf[0]
+	if w.tap != nil {
+		w.tapDeparture(id, c.peer, body.serial, bytes, again, a)
+	}
 	if a.Bent != 0 || a.Cause != 0 {
 		w.countRuleEffects(a)
 	}
 	if a.Lost != netsim.Kept {
-		class := &w.ledger.Classes[w.payloads.list[ref].class]
+		class := &w.ledger.Classes[body.class]
 		class.Sent.add(bytes)
 		class.Lost[a.Lost].add(bytes)
 	}
@@ -211,18 +214,22 @@ func (w *World) isSpreadOut(c *conn, p segment, began time.Duration) bool {
 
 // departDatagram is depart for a message outside the reliable channel, under netsim.Config.Congestion. It does not wait for
 // the window, and arrives only if all its segments do. It returns no arrival if one before the last is lost.
-func (w *World) departDatagram(id HostID, h *host, c *conn, ref uint32, size int) []netsim.Arrival {
+func (w *World) departDatagram(id HostID, h *host, c *conn, body *payload) []netsim.Arrival {
+	size := len(body.bytes)
 	offset, whole, earlier := 0, true, time.Duration(0)
 	for ; size-offset > netsim.SegmentBytes; offset += netsim.SegmentBytes {
-		a := w.departPart(id, h, c, ref, netsim.SegmentBytes)
+		a := w.departPart(id, h, c, body, netsim.SegmentBytes, false)
 		whole = whole && a.Lost == netsim.Kept
 		earlier = max(earlier, a.At) + w.net.DownlinkTime(c.peer, netsim.SegmentBytes)
 	}
 	if !whole {
-		w.departPart(id, h, c, ref, size-offset)
+		w.departPart(id, h, c, body, size-offset, false)
 		return w.buf[:0]
 	}
 	arrivals := w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size - offset})
+	if w.tap != nil {
+		w.tapDeparture(id, c.peer, body.serial, size-offset, false, &arrivals[0])
+	}
 	for i := range arrivals {
 		a := &arrivals[i]
 		a.At = max(a.At, earlier) + w.net.DownlinkTime(c.peer, size-offset)

@@ -155,9 +155,12 @@ func (h *host) setState(c *conn, s connState) {
 }
 
 // dropOutbox discards an endpoint's retransmission queue and the packets that were waiting for it to open.
-func (w *World) dropOutbox(c *conn) {
+func (w *World) dropOutbox(h *host, c *conn) {
 	if c.out == nil {
 		return
+	}
+	if w.tap != nil {
+		w.tapUnsent(w.tap.ids[h], c)
 	}
 	for _, p := range c.out.list {
 		w.releaseSegment(p)
@@ -174,7 +177,7 @@ func (w *World) freeEndpoint(h *host, c *conn) {
 		w.releaseCircuit(h, c)
 		h.ensureExtra().closedAt = append(h.ensureExtra().closedAt, w.now)
 	}
-	w.dropOutbox(c)
+	w.dropOutbox(h, c)
 	if c.state == connOpen {
 		h.opens--
 	}
@@ -194,7 +197,11 @@ func (c *conn) ensureOutbox() *outbox {
 // send executes a Send effect. It takes ownership of ref.
 func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
 	c := h.endpoint(s.Conn)
+	if w.tap != nil {
+		ref = w.tapSend(id, c, s, ref)
+	}
 	if c == nil || c.state != connOpen && c.state != connDialing || c.state == connDialing && s.Channel == step.Unreliable {
+		w.tapRefusal(id, c, ref, LostNoConn)
 		w.payloads.release(ref) // no usable connection: drop the packet
 		return
 	}
@@ -203,6 +210,7 @@ func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
 		waiting += c.out.bytes
 	}
 	if len(s.Bytes) > w.maxMessage() || waiting > 0 && waiting+len(s.Bytes) > step.SendLimit {
+		w.tapRefusal(id, c, ref, LostToOverflow)
 		w.payloads.release(ref)
 		w.overflow(id, h, c)
 		return
@@ -229,6 +237,7 @@ func (w *World) maxMessage() int {
 
 // overflow terminates an endpoint whose send buffer is full, or that was given too large a message.
 func (w *World) overflow(id HostID, h *host, c *conn) {
+	w.blame(id, h, c, endCause{cause: EndOverflow, origin: id})
 	if c.state == connOpen {
 		w.notifyPeer(id, h, c, step.Closed)
 	}
@@ -238,7 +247,7 @@ func (w *World) overflow(id HostID, h *host, c *conn) {
 
 // markEnded terminates an endpoint. The caller notifies the process.
 func (w *World) markEnded(h *host, c *conn) {
-	w.dropOutbox(c)
+	w.dropOutbox(h, c)
 	h.setState(c, connEnded)
 }
 

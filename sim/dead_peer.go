@@ -36,6 +36,9 @@ func (w *World) peerDown(id HostID, h *host, c *conn) {
 		return
 	}
 	c.ensureOutbox().peerDead = true
+	if w.tap != nil { // the parallel engine must not read another host
+		w.blame(id, h, c, endCause{EndHostDown, c.peer, w.crashCause(&w.hosts[c.peer])})
+	}
 	w.schedule(id, id, h.life, entry{at: int64(w.now + deadPeerTimeout), kind: evGone, arg: uint32(c.own), tag: uint8(step.TimedOut)})
 }
 

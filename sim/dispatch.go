@@ -89,6 +89,7 @@ func (w *World) dispatch(e *entry) {
 		return
 	case evReset:
 		if c := h.endpointTo(HostID(e.src), step.Conn(e.arg), uint16(e.ref)); c != nil && h.up {
+			w.blame(id, h, c, endCause{cause: EndHandshakeReset, origin: c.peer})
 			w.connLost(id, h, c, e, step.Reset)
 		}
 		return
@@ -113,6 +114,7 @@ func (w *World) dispatch(e *entry) {
 	case evRetry:
 		if w.retry(id, h, e) {
 			c := h.endpoint(step.Conn(e.arg))
+			w.blame(id, h, c, endCause{cause: c.timeoutCause(), origin: id})
 			if c.state != connDialing {
 				w.notifyPeer(id, h, c, step.TimedOut)
 			}
@@ -143,7 +145,12 @@ func (w *World) arrive(e *entry) {
 	id := HostID(e.to)
 	h := &w.hosts[id]
 	if w.downlinks && e.kind&pastDownlink == 0 {
-		at := w.passDownlink(id, h, e)
+		var at time.Duration
+		if w.tap == nil {
+			at = w.passDownlink(id, h, e)
+		} else {
+			at = w.tapDownlink(id, h, e)
+		}
 		if at > w.now {
 			e.at, e.kind = int64(at), e.kind|pastDownlink
 			w.queue.push(e)
@@ -202,6 +209,7 @@ func (w *World) arrive(e *entry) {
 		c.ensureOutbox().early = append(c.ensureOutbox().early, *e)
 	case e.kind == evClose:
 		w.countDelivered(e)
+		w.blameEndpoint(endpointID{id, uint16(h.life), c.own}, endCause{cause: EndClosed, origin: c.peer})
 		w.connLost(id, h, c, e, step.Closed)
 	case e.kind <= evSegment:
 		w.countLost(e, netsim.Down, 0)
@@ -263,6 +271,9 @@ func (w *World) countDelivered(e *entry) {
 
 // countLost counts a packet that reached its host but could not be delivered, and releases its payload.
 func (w *World) countLost(e *entry, why netsim.Reason, cause int) {
+	if w.tap != nil {
+		w.tapUndelivered(e, cause)
+	}
 	p := w.payloads.of(e)
 	w.ledger.Classes[p.class].Lost[why].add(len(p.bytes))
 	w.ledger.causes[cause].lost[why]++

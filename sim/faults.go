@@ -289,6 +289,9 @@ func (w *World) withCause(i int, what string, call func()) {
 	}
 	call()
 	w.cause = 0
+	if w.tap != nil {
+		w.tap.observer.FaultActed(w.now)
+	}
 }
 
 func (w *World) beginWindow(i int) {

@@ -10,6 +10,7 @@ func (w *World) dial(id HostID, h *host, d *step.Dial) {
 	own, peer := d.Conn, HostOf(d.Peer)
 	negotiate := d.Negotiate && w.cfg.WebRTC != nil // a browser makes an offer even for an address that nobody has
 	if peer == 0 || int(peer) >= len(w.hosts) && !negotiate || peer == id {
+		w.blameEndpoint(endpointID{id, uint16(h.life), own}, endCause{cause: EndNoSuchHost, origin: id})
 		h.setState(h.newEndpoint(own, peer, connDialing), connEnded)
 		w.schedule(id, id, h.life, entry{at: int64(w.now), kind: evDown, arg: uint32(own), tag: uint8(step.Refused)})
 		return
@@ -49,7 +50,7 @@ func (w *World) onAnswer(id HostID, h *host, e *entry) {
 	c.peerConn, c.peerLife = step.Conn(e.ref), e.life
 	w.countDelivered(e)
 	if !w.presentsFingerprint(id, h, c, e) {
-		w.sever(id, h, c, step.TimedOut, 0)
+		w.sever(id, h, c, step.TimedOut, 0, endCause{cause: EndBadDescription, origin: id})
 		return
 	}
 	w.confirm(id, h, c)
@@ -61,6 +62,7 @@ func (w *World) onAnswer(id HostID, h *host, e *entry) {
 func (w *World) onOpen(id HostID, h *host, e *entry) {
 	src, life := HostID(e.src), e.life
 	if !h.up {
+		w.blameEndpoint(endpointID{src, life, step.Conn(e.arg)}, endCause{EndHostDown, id, w.crashCause(h)})
 		w.schedule(id, src, uint32(life), entry{at: int64(w.now + w.net.Latency(id, src)), kind: evGone, arg: e.arg, tag: uint8(step.Refused)})
 		w.countLost(e, netsim.Down, w.crashCause(h))
 		return

@@ -74,7 +74,7 @@ func (w *World) crash(id HostID, h *host, mode CrashMode, key Key) {
 	for i := range h.conns {
 		if c := &h.conns[i]; c.state != connFree {
 			w.silenceEndpoint(id, h, c)
-			w.dropOutbox(c)
+			w.dropOutbox(h, c)
 		}
 	}
 	clear(h.conns)

@@ -9,7 +9,8 @@ type payload struct {
 	refs  int32
 	class uint8
 
-	began time.Duration // if not 0, it belongs to one message, whose first segment reached the downlink at this time
+	serial uint32        // with Config.Links, that of the one message to which it belongs
+	began  time.Duration // if not 0, it belongs to one message, whose first segment reached the downlink at this time
 }
 
 // aliases reports whether b is non-empty and is the same memory as the payload.
@@ -89,7 +90,7 @@ func (p *payloads) corrupt(ref uint32, bit int32) uint32 {
 	b := append([]byte(nil), from.bytes...)
 	b[bit/8] ^= 1 << (bit % 8)
 	to := p.alloc()
-	p.list[to] = payload{bytes: b, hash: hashBytes(b), refs: 1, class: from.class}
+	p.list[to] = payload{bytes: b, hash: hashBytes(b), refs: 1, class: from.class, serial: from.serial}
 	return to
 }
 

@@ -95,6 +95,9 @@ func (w *World) deliver(id HostID, h *host, e *entry) {
 			return
 		}
 		w.in.down = step.ConnDown{Conn: c.own, Reason: step.DownReason(e.tag)}
+		if w.tap != nil {
+			w.tapEnd(id, h, c, w.in.down.Reason)
+		}
 		w.freeEndpoint(h, c)
 		in = &w.in.down
 	case evDescribed:

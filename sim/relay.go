@@ -112,7 +112,8 @@ func (w *World) onCircuitEnd(id HostID, h *host, e *entry) {
 		if reason == step.TimedOut {
 			after = Undetected
 		}
-		if c := h.endpoint(step.Conn(e.arg)); c != nil && w.sever(id, h, c, reason, after) && HostID(e.src) == id {
+		c := h.endpoint(step.Conn(e.arg))
+		if c != nil && w.sever(id, h, c, reason, after, c.circuitCause(e)) && HostID(e.src) == id {
 			w.count(0, "circuits out of bytes", 1)
 		}
 	}

@@ -55,6 +55,7 @@ func (w *World) Disconnect(id HostID) {
 	}
 	for i := range h.conns {
 		if c := &h.conns[i]; c.state == connOpen {
+			w.blame(id, h, c, endCause{EndFrozen, id, w.cause})
 			w.notifyPeer(id, h, c, step.TimedOut)
 			w.schedule(id, id, h.life, entry{at: int64(w.now), kind: evGone, arg: uint32(c.own), tag: uint8(step.TimedOut)})
 			w.Count("connections lost", 1)

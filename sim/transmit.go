@@ -6,7 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/netsim"
 // latency.
 func (w *World) transmitPlain(id HostID, h *host, c *conn, ref uint32, tag uint8) {
 	at, lost, plain := w.net.DepartPlain(w.now, id, c.peer, c.n)
-	if !plain || c.relayed() != nil {
+	if !plain || c.relayed() != nil || w.tap != nil {
 		w.transmit(id, h, c, entry{kind: evPacket, arg: uint32(c.peerConn), life: c.peerLife, ref: ref, tag: tag}, false)
 		return
 	}
@@ -35,8 +35,11 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 	class := &w.ledger.Classes[body.class]
 	if w.congestion == netsim.NoCongestion {
 		w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size, Reliable: reliable})
+		if w.tap != nil {
+			w.tapDeparture(id, c.peer, body.serial, size, false, &w.buf[0])
+		}
 	} else {
-		w.buf = w.departDatagram(id, h, c, e.ref, size)
+		w.buf = w.departDatagram(id, h, c, body)
 	}
 	if len(w.buf) > 0 {
 		class.Sent.add(size)

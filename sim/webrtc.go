@@ -71,7 +71,7 @@ func (w *World) awaitAnswer(id HostID, h *host, c *conn, negotiate bool) {
 		if negotiate {
 			reason = step.AtLimit
 		}
-		w.sever(id, h, c, reason, 0)
+		w.sever(id, h, c, reason, 0, endCause{cause: EndConnLimit, origin: id})
 		return
 	}
 	c.ice = &iceSession{dialer: id, deadline: int64(w.now) + dialTimeout}
@@ -99,7 +99,7 @@ func (w *World) describe(id HostID, h *host, d *step.Describe) {
 		c.ice.verifies, c.ice.remote = d.SDP != "", fingerprintIn(d.SDP)
 		w.sendFlight(id, h, c)
 	default:
-		w.sever(id, h, c, step.TimedOut, 0)
+		w.sever(id, h, c, step.TimedOut, 0, endCause{cause: EndBadDescription, origin: id})
 	}
 }
 
@@ -182,10 +182,11 @@ func (s *iceSession) advance(from HostID, trips uint8) bool {
 
 // sever breaks a connection immediately, and notifies both processes after a delay. It reports whether the endpoint was
 // open or dialing.
-func (w *World) sever(id HostID, h *host, c *conn, reason step.DownReason, after time.Duration) bool {
+func (w *World) sever(id HostID, h *host, c *conn, reason step.DownReason, after time.Duration, why endCause) bool {
 	if c.state != connOpen && c.state != connDialing {
 		return false
 	}
+	w.blame(id, h, c, why)
 	at := w.now + after
 	if c.state == connOpen {
 		w.schedule(id, c.peer, uint32(c.peerLife), entry{at: int64(at + w.net.Latency(id, c.peer)), kind: evGone, arg: uint32(c.peerConn), tag: uint8(reason)})
@@ -200,7 +201,7 @@ func (w *World) sever(id HostID, h *host, c *conn, reason step.DownReason, after
 func (w *World) Rebind(id HostID) {
 	h := &w.hosts[id]
 	for i := range h.conns {
-		if w.net.NAT(id) != netsim.Open && w.worldOf(id).sever(id, h, &h.conns[i], step.TimedOut, Undetected) {
+		if w.net.NAT(id) != netsim.Open && w.worldOf(id).sever(id, h, &h.conns[i], step.TimedOut, Undetected, endCause{EndRebound, id, w.cause}) {
 			w.Count("connections lost", 1)
 		}
 	}

@@ -33,6 +33,7 @@ type World struct {
 	cur        Key    // key of the current event
 	curHost    HostID // its host, or 0
 	watchdog   *watchdog
+	tap        *linkTap // nil without Config.Links
 
 	payloads        payloads
 	keys            keyInterner
@@ -146,6 +147,7 @@ func New(cfg Config) (*World, error) {
 	if err := w.initFaults(); err != nil {
 		return nil, err
 	}
+	w.initTap()
 	if cfg.Workers > 0 {
 		w.initShards()
 	}

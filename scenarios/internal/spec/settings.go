@@ -52,6 +52,9 @@ type Settings struct {
 	// See sim.Config.BatchCheckers.
 	ObserveLate bool
 
+	// Links, if not nil, observes the hosts' links. The run then uses the sequential engine, whatever Workers says.
+	Links sim.LinkObserver
+
 	// VerifyAll verifies even the signatures that the run has just made with a genuine key. It takes longer, and changes no result.
 	VerifyAll bool
 

@@ -38,9 +38,6 @@ func (t *Table) findExcuse(id string) *Excuse {
 
 // Excuses lists the declared excuses.
 func (b *Builder) Excuses() []sim.Excuse {
-	if b.table == nil {
-		return nil
-	}
 	return describe(b.table.excuses)
 }
 
@@ -57,9 +54,6 @@ func describe(excuses []*Excuse) (list []sim.Excuse) {
 // TurnOff makes the violations fail that would be counted under an excuse. It must be called before the run, and does nothing
 // if id is not an excuse of this checker.
 func (b *Builder) TurnOff(id string) {
-	if b.table == nil {
-		return
-	}
 	if e := b.table.findExcuse(id); e != nil {
 		e.isOff = true
 	}

@@ -203,17 +203,12 @@ const maxLater = 20
 
 // LaterViolations returns the violations that followed the first of their property, in the order in which they were found.
 func (b *Builder) LaterViolations() []sim.Violation {
-	if b.table == nil {
-		return nil
-	}
 	return b.table.later
 }
 
 // ExplainBy sets a function that returns the known defect which explains every violation at a time, or nil.
 func (b *Builder) ExplainBy(defect func(at time.Duration) *truth.KnownGap) {
-	if b.table != nil {
-		b.table.pervasive = defect
-	}
+	b.table.pervasive = defect
 }
 
 // countKnown counts a violation that a known defect explains, and keeps the first of each defect in each space.
@@ -237,9 +232,6 @@ const conformanceNote = " [conformance: the node departs from today's protocol, 
 
 // Properties lists the declared properties.
 func (b *Builder) Properties() (list []sim.Property) {
-	if b.table == nil {
-		return nil
-	}
 	for _, p := range b.table.properties {
 		list = append(list, p.result.Property)
 	}
@@ -249,9 +241,6 @@ func (b *Builder) Properties() (list []sim.Property) {
 // Waive excuses the violations of a conformance property: they are counted and shown, but fail nothing. It must be
 // called before the run, and does nothing if id is not a conformance property of this checker.
 func (b *Builder) Waive(id, why string) {
-	if b.table == nil {
-		return
-	}
 	if p := b.table.find(id); p != nil && p.result.Class == sim.Conformance {
 		p.result.Waived = why
 	}

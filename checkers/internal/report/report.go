@@ -23,7 +23,7 @@ type Builder struct {
 	Metrics        []sim.Metric
 	Series         []sim.Series
 	distributions  []Measured
-	table          *Table // set by Declare
+	table          *Table // set by Declare, which every checker calls when it is made
 
 	delays    []delays.Measure
 	misses    map[string][]delays.Miss // by distribution

@@ -220,10 +220,13 @@ func (s *source) add(fail ssa.CallInstruction, callers stack) {
 	for _, property := range s.split(args[0], callers) {
 		var excuses []*ssa.Call
 		if isFollowed(args[1]) {
-			excuses = s.declarations(origin{args[1], callers, property.owner, property.others})
+			excuses = s.declarations(origin{value: args[1], stack: callers, owner: property.owner, others: property.others})
 		}
 		for _, declaration := range s.declarations(origin{value: property.value, stack: property.stack}) {
 			s.record(declaration, excuses, at.Pos())
+			if property.isCarried {
+				s.record(declaration, nil, property.value.Parent().Pos())
+			}
 		}
 	}
 }

@@ -174,10 +174,11 @@ func argument(call ssa.CallInstruction, p *ssa.Parameter) ssa.Value {
 
 // origin is a value, and what is known of the struct that it was stored in.
 type origin struct {
-	value  ssa.Value
-	stack  stack
-	owner  ssa.Value   // the struct where it is read, or nil
-	others []ssa.Value // where other values of that struct are built, whose fields it does not have
+	value     ssa.Value
+	stack     stack
+	isCarried bool        // it was read from a variable into a literal, to be failed later
+	owner     ssa.Value   // the struct where it is read, or nil
+	others    []ssa.Value // where other values of that struct are built, whose fields it does not have
 }
 
 // split divides a value that is read from a field by the places that set the field. A struct that carries both a property and its
@@ -188,7 +189,8 @@ func (f *flow) split(v ssa.Value, s stack) (list []origin) {
 		return []origin{{value: v, stack: s}}
 	}
 	for _, a := range f.stores[field] {
-		o := origin{value: a.value, owner: owner}
+		_, isRead := a.value.(*ssa.UnOp)
+		o := origin{value: a.value, isCarried: isRead && isLiteral(a.owner), owner: owner}
 		for _, other := range f.stores[field] {
 			if isLiteral(a.owner) && isLiteral(other.owner) && other.owner != a.owner {
 				o.others = append(o.others, other.owner)

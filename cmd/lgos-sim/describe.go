@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -22,7 +23,10 @@ func newDescribe() *cobra.Command {
 explain something that a scenario can name, with the types, defaults and meanings of its fields.
 
 TOPIC is key, workload, fault, strategy, request, metric, checker or property. It is needed only
-where two things have the same name. "describe scenario" explains the top-level keys.`,
+where two things have the same name. "describe scenario" explains the top-level keys.
+
+For a property, it prints the promise, the class, the excuses and the source files that decide it.
+The name of its checker may be left out.`,
 		Example: `  lgos-sim describe partition-heal > mine.yaml
   lgos-sim describe network
   lgos-sim describe fault offline
@@ -75,12 +79,15 @@ func nothingToDescribe(name string) error {
 	if _, err := readFile(name); !os.IsNotExist(err) { // a folder, or a path that cannot be read
 		return err
 	}
+	if err := unknownPropertyOfChecker(name); err != nil {
+		return err
+	}
 	var names []string
 	for _, s := range scenarios.All() {
 		names = append(names, s.Name)
 	}
-	return fmt.Errorf("there is no scenario and no file %q, nor anything else of that name%s; lgos-sim list shows the names",
-		name, suggest.Hint(name, slices.Concat(names, reference.All().Names(), checkNames())))
+	hint := cmp.Or(suggest.Hint(name, slices.Concat(names, reference.All().Names(), checkNames())), propertyHint(name, reference.Properties()))
+	return fmt.Errorf("there is no scenario and no file %q, nor anything else of that name%s; lgos-sim list shows the names", name, hint)
 }
 
 func describeScenario(cmd *cobra.Command, name string) error {

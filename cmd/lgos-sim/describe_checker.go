@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,7 +28,38 @@ func (p *printer) describeCheck(topic, name string) error {
 	if topic == checkerTopic && p.checker(name) || topic == propertyTopic && p.property(name) {
 		return nil
 	}
-	return fmt.Errorf("there is no %s %q%s; the checkers are %s", topic, name, suggest.Hint(name, checkNames()), strings.Join(reference.Checkers(), ", "))
+	if err := unknownPropertyOfChecker(name); topic == propertyTopic && err != nil {
+		return err
+	}
+	hint := suggest.Hint(name, checkNames())
+	if topic == propertyTopic {
+		hint = cmp.Or(propertyHint(name, reference.Properties()), hint)
+	}
+	return fmt.Errorf("there is no %s %q%s; the checkers are %s", topic, name, hint, strings.Join(reference.Checkers(), ", "))
+}
+
+// unknownPropertyOfChecker returns the error for an unknown id that begins with a checker's name and a slash, or else nil.
+func unknownPropertyOfChecker(id string) error {
+	checker, name, hasChecker := strings.Cut(strings.ToLower(id), "/")
+	if !hasChecker || !slices.Contains(reference.Checkers(), checker) {
+		return nil
+	}
+	all := reference.Properties()
+	own := slices.DeleteFunc(slices.Clone(all), func(x sim.Property) bool { return x.Checker() != checker })
+	hint := cmp.Or(propertyHint(name, own), propertyHint(name, all))
+	return fmt.Errorf("there is no property %q%s; lgos-sim describe checker %s lists its properties and excuses", id, hint, checker)
+}
+
+// propertyHint suggests the property whose name, without its checker, is nearest to a name, or returns "".
+func propertyHint(name string, among []sim.Property) string {
+	var names []string
+	for _, x := range among {
+		names = append(names, strings.TrimPrefix(x.ID, x.Checker()+"/"))
+	}
+	if i := slices.Index(names, suggest.Nearest(name, names)); i >= 0 {
+		return " (did you mean " + among[i].ID + "?)"
+	}
+	return ""
 }
 
 // checkNames lists the ids of the properties, and then the names of the checkers.
@@ -79,12 +111,50 @@ func (p *printer) property(id string) (found bool) {
 		if x.ID != id && x.ID != x.Checker()+"/"+id {
 			continue
 		}
+		if found {
+			fmt.Fprintln(p)
+		}
 		fmt.Fprintf(p, "%s %s (%s)\n", propertyTopic, x.ID, x.Class)
 		p.row("  ", x.Statement)
 		p.row("  ", classMeanings[x.Class])
+		files := reference.FilesOf(x.ID)
+		p.exceptions(x, files)
+		fmt.Fprintln(p, "\n  Decided in:")
+		for _, file := range files {
+			fmt.Fprintln(p, "    "+file)
+		}
 		found = true
 	}
 	return found
+}
+
+// oracleFolder holds the applications' oracles, which skip before they decide although their checker does not.
+const oracleFolder = "checkers/internal/apps/"
+
+// exceptions prints the excuses of a property. Excuses are not the only way in which a case escapes, so it never promises that there are none.
+func (p *printer) exceptions(x sim.Property, files []string) {
+	const counted = " Skipped cases, and violations that a known defect explains, fail nothing; run -v counts them."
+	const skipsFirst = " may skip a case before it decides it, so the property may have exceptions that are not declared." + counted
+	isOracle := slices.ContainsFunc(files, func(file string) bool { return strings.HasPrefix(file, oracleFolder) })
+	own := reference.ExcusesOf(x.ID)
+	fmt.Fprintln(p)
+	switch {
+	case len(own) > 0:
+		p.row("  ", "It has only these excuses, which --no-excuse can turn off:")
+		for _, e := range own {
+			fmt.Fprintln(p, "    "+e.ID)
+			p.row("      ", e.Reason)
+		}
+	case isOracle:
+		p.row("  ", "It has no excuses, but its application's oracle"+skipsFirst)
+		return
+	case len(excuses.Of(x.Checker())) == 0:
+		p.row("  ", "It has no excuses, but its checker"+skipsFirst)
+		return
+	default:
+		p.row("  ", "It has no excuses.")
+	}
+	p.row("  ", "The checker may also skip a case, such as one that is not due or not observable."+counted)
 }
 
 // noteChecker points to a checker whose name something else has too.

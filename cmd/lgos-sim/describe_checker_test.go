@@ -1,6 +1,8 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -20,5 +22,58 @@ func TestDescribeExplainsCheckersAndProperties(t *testing.T) {
 	code, _, stderr := command(t, "describe", "property", "durability/write-retyr")
 	if code != exitUsage || !strings.Contains(stderr, "durability/write-retry") {
 		t.Errorf("exit %d: %s", code, stderr)
+	}
+}
+
+func TestDescribePrintsAPropertysExcusesAndFiles(t *testing.T) {
+	text := must(t, "describe", "convergence/acknowledged-writes")
+	wantAll(t, text, "(safety)", "still exists at the end", "convergence/lost-disk", "restored from a backup", "convergence/stranded",
+		"\n    checkers/internal/convergence/final_equality.go\n")
+	if strings.Contains(text, "convergence/outside-core") {
+		t.Errorf("it shows the excuse of another property:\n%s", text)
+	}
+	for _, args := range [][]string{{"acknowledged-writes"}, {"property", "acknowledged-writes"}, {"property", "Convergence/Acknowledged-Writes"}} {
+		if got := must(t, append([]string{"describe"}, args...)...); got != text {
+			t.Errorf("describe %v prints\n%s", args, got)
+		}
+	}
+	for id, want := range map[string][]string{
+		"policy/roles":           {"It has no excuses.", "checkers/internal/authz/derived_rights.go"},
+		"bounds/message-size":    {"its checker may skip a case before it decides it", "checkers/internal/resources/message_size.go"},
+		"convergence/goals-load": {"oracle may skip a case before it decides it", "checkers/internal/apps/goals/invariants.go"},
+		"truthful-time":          {"property policy/truthful-time", "policy/wrong-clock", "property finality/truthful-time", "finality/wrong-clocks"},
+	} {
+		wantAll(t, strings.Join(strings.Fields(must(t, "describe", id)), " "), want...)
+	}
+}
+
+func TestDescribeNamesExistingFilesForEveryProperty(t *testing.T) {
+	for _, x := range reference.Properties() {
+		files := reference.FilesOf(x.ID)
+		if len(files) == 0 {
+			t.Errorf("%s has no file; run go generate ./checkers", x.ID)
+		}
+		for _, file := range files {
+			if _, err := os.Stat(filepath.Join("../..", file)); err != nil {
+				t.Errorf("%s: %v", x.ID, err)
+			}
+		}
+	}
+}
+
+func TestDescribeSuggestsAProperty(t *testing.T) {
+	for args, want := range map[string]string{
+		"acknowleged-writes":             "did you mean convergence/acknowledged-writes?",
+		"property acknowleged-writes":    "did you mean convergence/acknowledged-writes?",
+		"finality/truthful-tme":          "did you mean finality/truthful-time?",
+		"durability/acknowledged-writes": "did you mean convergence/acknowledged-writes?",
+		"convergnce/acknowledged-writes": "did you mean convergence/acknowledged-writes?",
+		"convergence/final-equality":     "lgos-sim describe checker convergence lists",
+		"property convergence/":          "lgos-sim describe checker convergence lists",
+	} {
+		code, _, stderr := command(t, strings.Fields("describe "+args)...)
+		if code != exitUsage || !strings.Contains(strings.Join(strings.Fields(stderr), " "), want) {
+			t.Errorf("describe %s: exit %d, want %q in: %s", args, code, want, stderr)
+		}
 	}
 }

@@ -43,6 +43,7 @@ func (c Cause) Late() bool { return c == Open || c.Failed() }
 type Work struct {
 	Host    sim.HostID    // 0 if it is not known
 	Request uint64        // of a client of Host; 0 if none asked for it
+	Kind    string        // of that request, as in send_message
 	Op      [32]byte      // the operation or private task; zero if there is none
 	Begin   time.Duration // 0 if it is not known
 }

@@ -39,6 +39,7 @@ type Checker struct {
 	lastPayloadAt []time.Duration // by host: when an operation last gained or lost a payload
 	recent        [][]recentOp    // by host
 	wallOffset    []time.Duration // by host: its wall clock minus the simulated time, at its last event
+	crashes       []crash
 	lastSampleAt  time.Duration
 	rotation      int              // which replica comes first at the next sample
 	closureBuffer container.Bitset // see closure

@@ -37,6 +37,11 @@ func (c *Checker) describe(kind string) apps.Row {
 
 func (c *Checker) onCrash(e *sim.Event) {
 	c.roles.close(e.Host, e.Key.At)
+	if h := c.History.Truth.Host(e.Host); h.Honest {
+		for _, space := range h.Spaces {
+			c.crashes = append(c.crashes, crash{e.Key.At, e.Host, e.ID(), c.History.AppliedBy(e.Host, space).Numbers})
+		}
+	}
 	for i := range c.oracles {
 		if hook := c.oracles[i].OnCrash; hook != nil {
 			hook(e.Host, e.Key.At)

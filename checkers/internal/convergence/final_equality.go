@@ -1,9 +1,10 @@
 package convergence
 
 import (
+	"fmt"
+	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -69,6 +70,7 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 		cannotCatchUp := !end.View.Up(h) || !c.History.Truth.InCore(h)
 		return isReplicated || cannotCatchUp && c.History.OnDisk(end.View.Disk(h), o)
 	}
+	lost := sim.Series{Name: "acknowledged writes lost"}
 	for _, r := range c.History.Requests {
 		if r.Op == (decode.Key{}) {
 			continue
@@ -78,10 +80,37 @@ func (c *Checker) checkAcknowledged(s *model.Snapshot, end sim.End) {
 			p.Check()
 			continue
 		}
-		p.FailUnless(c.excuseForLostWrite(r, o, stranded), apps.OnRequest(r.RepliedAt, r).Ops(r.Op).Missing(0).Known(c.defectOfLostWrite(o, stranded)),
-			"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end",
-			decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind)
+		loss, how := c.lossOf(r, o, s)
+		lost.At, lost.Y = append(lost.At, loss.at), append(lost.Y, float64(len(lost.Y)+1))
+		v := report.At(loss.at, r.Host, loss.host).Event(loss.event).Request(r.ID).Ops(r.Op).Missing(0)
+		p.FailUnless(c.excuseForLostWrite(r, o, stranded), v.Known(c.defectOfLostWrite(o, stranded)),
+			"operation %s, acknowledged by host %d at %v for request %d (%s), is missing at the end%s",
+			decode.ShortID(r.Op), r.Host, r.RepliedAt, r.ID, r.Kind, how)
 	}
+	slices.Sort(lost.At)
+	if len(lost.At) > 0 {
+		c.Series = append(c.Series, lost)
+	}
+}
+
+// crash is a moment at which an honest host went down, with the operations of one space that it had applied.
+type crash struct {
+	at      time.Duration
+	host    sim.HostID
+	event   string
+	applied container.Bitset
+}
+
+// lossOf returns the last crash of a host that had a lost operation. If there is none, or a running host has dropped the
+// operation without one, it returns the acknowledgement.
+func (c *Checker) lossOf(r *model.Request, o *model.Operation, s *model.Snapshot) (_ crash, clause string) {
+	isExplained := o != nil && !slices.ContainsFunc(s.Replicas, func(k model.Replica) bool { return c.History.HasApplied(k.Host, o) })
+	for _, x := range slices.Backward(c.crashes) {
+		if isExplained && x.applied.Has(o.Number) {
+			return x, fmt.Sprintf("; host %d was the last to have it, and went down at %v", x.host, x.at)
+		}
+	}
+	return crash{at: r.RepliedAt, host: r.Host, event: r.Event}, ""
 }
 
 // excuseForLostWrite returns why the acknowledged operation of a request, which may be unknown, need not exist any more.

@@ -164,6 +164,7 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 				p.Skip(model.SkipStranded)
 				continue
 			}
+			d.missRecovery(r.Host, t) // it may have had the operation once
 			p.Check()
 			p.Fail(report.At(due, r.Host, t.op.Host).Ops(t.op.ID).Missing(due).Want("delivery by %v", due).Got("none").Known(d.missingDefect(r.Host, t.op, stranded)),
 				"operation %s (%s), authored at %v by host %d, never reached host %d", t.op, t.op.Kind, t.op.At, t.op.Host, r.Host)

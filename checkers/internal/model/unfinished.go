@@ -13,7 +13,7 @@ func (r *Request) Work() delays.Work {
 	if r == nil {
 		return delays.Work{}
 	}
-	return delays.Work{Host: r.Host, Request: r.ID, Op: r.Op, Begin: r.At - r.Queued}
+	return delays.Work{Host: r.Host, Request: r.ID, Kind: r.Kind, Op: r.Op, Begin: r.At - r.Queued}
 }
 
 // TaskWork identifies a task that a host began at some time. If a request asked for it, the time for which that waited for the
@@ -21,7 +21,7 @@ func (r *Request) Work() delays.Work {
 func TaskWork(id [32]byte, host sim.HostID, at time.Duration, r *Request) delays.Work {
 	w := delays.Work{Host: host, Op: id, Begin: at}
 	if r != nil {
-		w.Request = r.ID
+		w.Request, w.Kind = r.ID, r.Kind
 		w.Begin -= r.Queued
 	}
 	return w

@@ -40,18 +40,22 @@ type KnownDefect struct {
 	SpaceName string `json:"space_name,omitempty"` // the space of all these violations, if they have one and the run has several
 }
 
-func (k KnownDefect) String() string {
-	fixed := k.FixedIn
+// fixed returns the words that follow "fixed".
+func (k KnownDefect) fixed() string {
 	switch {
-	case strings.HasPrefix(fixed, "charter "):
-		fixed = "in " + fixed
-	case !strings.HasPrefix(fixed, "after "):
-		fixed = "in release " + fixed
+	case strings.HasPrefix(k.FixedIn, "charter "):
+		return "in " + k.FixedIn
+	case strings.HasPrefix(k.FixedIn, "after "):
+		return k.FixedIn
 	}
+	return "in release " + k.FixedIn
+}
+
+func (k KnownDefect) String() string {
 	count := plural(k.Count, "violation")
 	if k.SpaceName != "" {
 		count += " in space " + k.SpaceName
 	}
 	return fmt.Sprintf("%s: %s by a known defect: %s %s (%s, fixed %s); first: %s",
-		k.First.Property, count, k.Build, k.What, k.Defect, fixed, k.First.What)
+		k.First.Property, count, k.Build, k.What, k.Defect, k.fixed(), k.First.What)
 }

@@ -91,6 +91,7 @@ type page struct {
 	Shown    []*runView // in full
 	Findings []*finding // of several runs
 	Several  bool
+	Known    int // runs in which a known defect has shown
 }
 
 type tally struct {
@@ -110,6 +111,9 @@ type runView struct {
 	Commands  []command
 	Story     story
 	Versions  story
+	Load      story
+	Slowest   []slowRow
+	Work      unfinishedWork
 	Latencies []figure
 	Others    []Distribution // those that are in no chart
 	Bars      figure
@@ -127,6 +131,9 @@ func newPage(records []*Record) *page {
 		v := &runView{Record: r, ID: fmt.Sprintf("run%d", i+1), Graded: r.Grade(), Checkers: checkerRows(r), dir: r.Dir(".", p.Several)}
 		v.Problems = problems(r, v.Checkers)
 		p.Runs = append(p.Runs, v)
+		if len(r.KnownDefects()) > 0 {
+			p.Known++
+		}
 	}
 	slices.SortStableFunc(p.Runs, func(a, b *runView) int { return worstFirst(a.Graded.Outcome, b.Graded.Outcome) })
 	for _, o := range Outcomes() {
@@ -168,11 +175,12 @@ func (v *runView) fill() {
 	v.Commands = v.allowExec(commands(v.dir, v.Problems))
 	v.Sums = SumFaults(r.Faults, r.Virtual)
 	v.Story, v.Versions, v.Bars = v.story(), v.versions(), v.traffic()
+	v.Load, v.Slowest, v.Work = v.load(), v.slowest(), r.unfinishedWork()
 	v.Latencies = []figure{
 		v.latency("delivery", "Delivery latency", DeliveryWord,
-			"The share of operations that had reached this many of their honest replicas, by the time since they were saved."),
+			"Of the operations that reached this many of their honest replicas, the share that had, by the time since they were saved."),
 		v.latency("durable", "Time until a write is durable", DurableWord,
-			"The share of all write requests that were durable, by the time since the request."),
+			"Of the writes that became durable, the share that had, by the time since the request."),
 	}
 	if times := r.TaskTimes(); len(times) > 0 {
 		v.Latencies = append(v.Latencies, v.taskTimes(times))
@@ -187,11 +195,6 @@ func (v *runView) fill() {
 	actions, counts := splitLedger(r.Ledger)
 	v.Actions, v.Counters = actions, append(countCounters("run", counts), metricCounters("run", r.Metrics)...)
 	v.Facts = facts(r)
-}
-
-// HasLateWork reports whether any percentile leaves out work that failed or is still open.
-func (v *runView) HasLateWork() bool {
-	return slices.ContainsFunc(v.Delays, func(d Delay) bool { return d.Failed+d.Open > 0 })
 }
 
 // facts lists what identifies the run and where it ran.

@@ -205,20 +205,20 @@ func TestChartsOfDistributions(t *testing.T) {
 	page := report(t, r)
 	for _, curve := range []struct {
 		chart, name string
-		hue, total  int
+		hue         int
 	}{
-		{"delivery", "time to 50% of hosts", 0, 1000}, {"delivery", "time to 99% of hosts", 1, 1000}, {"delivery", "time to 100% of hosts", 2, 1000},
-		{"durable", "time to durable", 0, 1100}, {"tasks", "time to settle", 0, 5}, {"tasks", "task waiting time", 1, 5},
+		{"delivery", "time to 50% of hosts", 0}, {"delivery", "time to 99% of hosts", 1}, {"delivery", "time to 100% of hosts", 2},
+		{"durable", "time to durable", 0}, {"tasks", "time to settle", 0}, {"tasks", "task waiting time", 1},
 	} {
 		d, _ := r.Distribution(curve.name)
 		var want []point
 		for i, q := range d.Q {
-			want = append(want, point{X: d.Values[i], Y: 100 * q * float64(d.Count) / float64(curve.total)})
+			want = append(want, point{X: d.Values[i], Y: 100 * q}) // so it crosses 50 % at the stated median
 		}
 		c := chartstest.Read(t, page, "run1-"+curve.chart)
 		wantPoints(t, c, c.Lines(charts.Hue(curve.hue))[0][1:], want)
 	}
-	wantTexts(t, page, "931 of 1,100", "Not finished: 100 denied, 69 still open.", "Time until a quorum of beacons has a write")
+	wantTexts(t, page, "Time until durable (931 of 1,100)", "Task settles (2 of 5)", "Waiting (1 of 2)", "Not finished: 100 denied, 69 still open.", "Time until a quorum of beacons has a write")
 	if strings.Contains(page, "931 of 1,000") || len(chartstest.Read(t, page, "run1-durable").Lines(charts.Hue(1))) > 0 {
 		t.Error("durable writes have a second total")
 	}
@@ -263,7 +263,7 @@ func TestLargeReportStaysSmall(t *testing.T) {
 
 // TestReportsOfReleasedRecords checks that what each release stored gets a report, with the samples that it has.
 func TestReportsOfReleasedRecords(t *testing.T) {
-	files, _ := filepath.Glob("../internal/release/testdata/v0.[1-5]/files/*/" + FileName)
+	files, _ := filepath.Glob("../internal/release/testdata/v0.*/files/*/" + FileName)
 	if len(files) < 12 {
 		t.Fatalf("only %d records", len(files))
 	}
@@ -273,7 +273,9 @@ func TestReportsOfReleasedRecords(t *testing.T) {
 			t.Fatal(err)
 		}
 		page := report(t, r)
-		if samples := r.series("convergence", "operations missing per replica"); len(samples.Y) > 0 {
+		if len(r.backlog().inTransit.At) > 0 {
+			wantTexts(t, page, "in transit until its deadline")
+		} else if samples := r.series("convergence", "operations missing per replica"); len(samples.Y) > 0 {
 			c := chartstest.Read(t, page, "run1-story-backlog")
 			wantPoints(t, c, c.Dots(charts.Hue(0)), pointsOf(samples.At, func(i int) float64 { return samples.Y[i] }))
 		} else if !strings.Contains(file, "external") {

@@ -61,15 +61,20 @@ func (v *runView) latency(id, title, word, caption string) figure {
 	return f
 }
 
-// plotDistributions draws cumulative curves. One ends below 100 % if some of the expected values were never measured.
+// plotDistributions draws cumulative curves. Like the percentiles in their table, in the terminal and in the metrics, they are
+// of the work that finished, so that each has one median. The legend counts that work if it is not all.
 func (f *figure) plotDistributions(ds []Distribution) {
 	curves := make([]charts.Curve, len(ds))
 	for i, d := range ds {
 		curves[i].Values = d.Values
 		for _, q := range d.Q {
-			curves[i].Percent = append(curves[i].Percent, 100*q*float64(d.Count)/float64(max(d.Total, 1)))
+			curves[i].Percent = append(curves[i].Percent, 100*q)
 		}
-		f.Legend = append(f.Legend, charts.LineKey(i, explainMetric(d.Name).Label))
+		label := explainMetric(d.Name).Label
+		if d.Count < d.Total {
+			label += fmt.Sprintf(" (%s of %s)", Integer(d.Count), Integer(d.Total))
+		}
+		f.Legend = append(f.Legend, charts.LineKey(i, label))
 	}
 	frame := charts.Frame{ID: f.ID, Title: f.Title, Description: describeDistributions(ds), Width: charts.HalfWidth, Height: charts.Height}
 	f.SVG, f.Distributions = charts.Distributions(frame, ds[0].Unit, curves), ds

@@ -16,6 +16,7 @@ type problem struct {
 	Event     string
 
 	Note     string    // what a violation of the property means, if that is not obvious
+	Defect   string    // the known defect that explains it, in a sentence
 	Source   string    // the file and line of a step or an assertion
 	Later    []problem // the property's next violations
 	Unlisted int       // its violations beyond those, which the record only counts
@@ -52,7 +53,27 @@ func problems(r *Record, rows []checkerRow) (list []problem) {
 			add(problem{Badge: d.Badge, Name: d.Checker, Why: strings.TrimPrefix(why, d.Checker+": ")})
 		}
 	}
+	for _, k := range r.KnownDefects() {
+		list = append(list, knownProblem(k))
+	}
+	if len(r.losses().overTime.At) == 0 {
+		noteUndatedLoss(list)
+	}
 	return list
+}
+
+// noteUndatedLoss takes its moment from a lost write in a record up to v0.6, which has that of the acknowledgement.
+func noteUndatedLoss(list []problem) {
+	for i := range list {
+		p := &list[i]
+		if p.Name != acknowledgedWrites {
+			continue
+		}
+		p.At, p.Event, p.Note = 0, "", "This record does not say when the write was lost."
+		for j := range p.Later {
+			p.Later[j].At = 0
+		}
+	}
 }
 
 // violated describes a property by its first violation.
@@ -101,16 +122,16 @@ type finding struct {
 	Commands []command
 }
 
-// findings groups the problems of the runs that did not pass. The worst come first, and among equals the most frequent.
+// findings groups the problems of the runs that did not pass, and all known defects. The worst come first, and among equals the most frequent.
 func findings(runs []*runView) (list []*finding) {
-	type key struct{ scenario, name, badge string }
+	type key struct{ scenario, name, badge, defect string }
 	byKey, runsOf := map[key]*finding{}, map[string]int{}
 	for _, v := range runs {
 		runsOf[v.Title()]++
 	}
 	for _, v := range runs {
-		for _, p := range v.unexpected() {
-			k := key{v.Title(), p.Name, p.Badge.Text}
+		for _, p := range append(v.unexpected(), v.known()...) {
+			k := key{v.Title(), p.Name, p.Badge.Text, p.Defect}
 			if p.Name == "run" {
 				k.name = v.Problem.Code + " " + v.Problem.Subject
 			}
@@ -118,7 +139,9 @@ func findings(runs []*runView) (list []*finding) {
 				byKey[k] = &finding{problem: p, Scenario: v.Title(), Of: runsOf[v.Title()], Commands: v.commandsFor(p)}
 				list = append(list, byKey[k])
 			}
-			byKey[k].Runs = append(byKey[k].Runs, v)
+			if !slices.Contains(byKey[k].Runs, v) { // a known defect has an entry for each space
+				byKey[k].Runs = append(byKey[k].Runs, v)
+			}
 		}
 	}
 	slices.SortStableFunc(list, func(a, b *finding) int {
@@ -132,11 +155,30 @@ func (v *runView) unexpected() []problem {
 	if v.Graded.Outcome == Pass {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(v.Problems), func(p problem) bool { return p.Badge == expectedBadge })
+	return slices.DeleteFunc(slices.Clone(v.Problems), func(p problem) bool { return p.Badge == expectedBadge || p.isKnown() })
+}
+
+// known returns the problems that known defects explain.
+func (v *runView) known() []problem {
+	return slices.DeleteFunc(slices.Clone(v.Problems), func(p problem) bool { return !p.isKnown() })
+}
+
+// ProblemsTitle returns the heading of the run's problems.
+func (v *runView) ProblemsTitle() string {
+	switch {
+	case v.Graded.Outcome != Pass:
+		return "What went wrong"
+	case v.failedAsExpected():
+		return "The expected failure"
+	}
+	return "Violations by known defects"
 }
 
 // Reason says in a few words why a run of a batch has its outcome. The findings have the details.
 func (v *runView) Reason() string {
+	if known := v.KnownSummary(); known != "" && v.Graded.Outcome == Pass {
+		return known
+	}
 	var names []string
 	for _, p := range v.unexpected() {
 		if p.checker == "" {
@@ -158,8 +200,11 @@ type command struct {
 func commands(dir string, found []problem) []command {
 	arg := folderArgument(dir)
 	list := []command{{Line: "lgos-sim replay " + arg, Purpose: "repeat the run"}, {Line: "lgos-sim view " + arg, Purpose: "step through it in a browser"}}
-	if slices.ContainsFunc(found, func(p problem) bool { return p.checker != "" }) {
+	if slices.ContainsFunc(found, func(p problem) bool { return p.checker != "" && !p.isKnown() }) {
 		list = append(list, debugCommands(dir, "")...)
+	}
+	if i := slices.IndexFunc(found, problem.isKnown); i >= 0 {
+		list = append(list, explainKnown(dir, found[i]))
 	}
 	if i := slices.IndexFunc(found, func(p problem) bool { return p.Event != "" }); i >= 0 {
 		list = append(list, command{Line: "lgos-sim replay " + arg + " --until " + quote(found[i].Event), Purpose: "stop at the failing event"})
@@ -171,6 +216,9 @@ func commands(dir string, found []problem) []command {
 func (v *runView) commandsFor(p problem) []command {
 	if p.checker == "" {
 		return v.allowExec(commands(v.dir, nil)[:1])
+	}
+	if p.isKnown() {
+		return v.allowExec([]command{explainKnown(v.dir, p)})
 	}
 	return v.allowExec(debugCommands(v.dir, " --checker "+quote(p.checker)))
 }
@@ -188,6 +236,12 @@ func debugCommands(dir, flags string) []command {
 		{Line: "lgos-sim shrink " + arg, Purpose: "reduce it to a few hosts and steps"},
 		{Line: "lgos-sim explain " + arg, Purpose: "show what led to the failure, and write", Page: fileAddress(dir, "explain.html")},
 	}
+}
+
+// explainKnown returns the command that explains a violation by a known defect. Such a run cannot be shrunk, since it does not fail.
+func explainKnown(dir string, p problem) command {
+	line := "lgos-sim explain " + folderArgument(dir) + " --checker " + quote(p.checker)
+	return command{Line: line, Purpose: "show how the known defect led to it, and write", Page: fileAddress(dir, "explain.html")}
 }
 
 // folderArgument quotes a folder for the shell, such that it is not taken for a flag.

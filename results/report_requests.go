@@ -1,7 +1,6 @@
 package results
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -21,6 +20,7 @@ var requestLabels = map[string]string{
 	"time to settle":       "task",
 	"time of quorum reads": "quorum read",
 	"time of fetches":      "remote view",
+	"time to first reply":  "first reply",
 }
 
 // mostlyMadeBy returns the time by which 95 % of the listed requests had been made.
@@ -41,12 +41,11 @@ func (r Requests) mostlyMadeBy() Seconds {
 
 // addLatencies plots how long each request took, at the time when it was made.
 func (s *story) addLatencies(all []RequestLatencies) {
-	all = slices.DeleteFunc(slices.Clone(all), func(l RequestLatencies) bool { return len(l.At) == 0 })
+	// The most frequent kind is drawn first, so that it hides no other.
+	all = slices.DeleteFunc(mostFrequentFirst(all), func(l RequestLatencies) bool { return len(l.At) == 0 })
 	if len(all) == 0 {
 		return
 	}
-	// The most frequent kind is drawn first, so that it hides no other.
-	slices.SortStableFunc(all, func(a, b RequestLatencies) int { return cmp.Compare(b.Finished, a.Finished) })
 	p := charts.Panel{Style: charts.Scatter, Unit: "s"}
 	var legend []charts.Key
 	var description []string
@@ -56,7 +55,7 @@ func (s *story) addLatencies(all []RequestLatencies) {
 		for j, at := range l.At {
 			layer.Points = append(layer.Points, plotter.XY{X: seconds(at), Y: seconds(l.Took[j])})
 		}
-		label, slowest := cmp.Or(requestLabels[l.Name], l.Name), slices.Max(l.Took)
+		label, slowest := requestLabel(l.Name), slices.Max(l.Took)
 		p.Layers, legend = append(p.Layers, layer), append(legend, charts.DotKey(layer.Colour, label))
 		description = append(description, fmt.Sprintf("%s: %s; the slowest was made at %s and took %s.",
 			label, plural(l.Finished, "request"), Span(l.At[slices.Index(l.Took, slowest)]), Span(slowest)))

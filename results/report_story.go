@@ -62,13 +62,13 @@ func (s *story) addFaults(sums []FaultSum, legend ...charts.Key) {
 	s.add("faults", title, describeFaults(sums), legend, s.axis.Faults)
 }
 
-// story tells how far the replicas were behind, when they converged, and when requests were slow or failed.
+// story tells which writes were lost, how far the replicas were behind, when they converged, and when requests were slow or failed.
 func (v *runView) story() story {
 	s := story{ID: v.ID + "-story", Title: "What happened", axis: v.axis(), width: charts.WideWidth}
 	if len(v.Problems) > 0 { // it stands beside them
 		s.width = charts.HalfWidth
 	}
-	backlog, recovery := v.backlog(), v.recovery()
+	losses, backlog, recovery := v.losses(), v.backlog(), v.recovery()
 	var events []charts.Key
 	if at, ok := recovery.convergedAt(); ok {
 		s.axis.Events = append(s.axis.Events, charts.Event{At: at, Colour: charts.Good})
@@ -83,6 +83,7 @@ func (v *runView) story() story {
 		events = append(events, charts.RuleKey(charts.Bad, "violation"))
 	}
 
+	losses.addTo(&s)
 	backlog.addTo(&s)
 	if _, ok := recovery.convergedAt(); ok {
 		s.Caption += " The replicas have " + recovery.verb() + " once each has all that was saved before the last fault ended."
@@ -94,7 +95,8 @@ func (v *runView) story() story {
 		return s
 	}
 	s.addFaults(v.Sums, events...)
-	sentences := []string{recovery.String(), backlog.String()}
+	sentences := []string{losses.String(), recovery.String(), backlog.String()}
+	s.Caption = strings.TrimSpace(s.Caption)
 	s.Summary = strings.Join(slices.DeleteFunc(sentences, func(text string) bool { return text == "" }), " ")
 	return s
 }

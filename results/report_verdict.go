@@ -11,7 +11,10 @@ import (
 // badge is an outcome as the report shows it.
 type badge struct{ Class, Text string }
 
-var expectedBadge = badge{"expected", "✓ failed as expected"}
+var (
+	expectedBadge       = badge{"expected", "✓ failed as expected"}
+	passWithDefectBadge = badge{"known", "✓ pass with a known defect"}
+)
 
 func outcomeBadge(o Outcome) badge {
 	return badge{string(o), map[Outcome]string{Pass: "✓", Fail: "✕", Vacuous: "○", Unknown: "?", Invalid: "!"}[o] + " " + string(o)}
@@ -27,6 +30,9 @@ func (v *runView) Badge() badge {
 	if v.failedAsExpected() {
 		return expectedBadge
 	}
+	if v.Graded.Outcome == Pass && len(v.KnownDefects()) > 0 {
+		return passWithDefectBadge
+	}
 	if v.Graded.Excused {
 		return badge{"waived", "○ excused"}
 	}
@@ -35,8 +41,19 @@ func (v *runView) Badge() badge {
 
 func (v *runView) failedAsExpected() bool { return v.Graded.Outcome == Pass && v.Outcome == Fail }
 
-// Summary says in a sentence or two what the outcome means.
+// Summary says in a few sentences what the outcome means, and names the known defects that have shown.
 func (v *runView) Summary() string {
+	known := v.KnownSummary()
+	switch {
+	case known == "":
+		return v.outcomeSummary()
+	case v.Graded.Outcome == Pass && !v.failedAsExpected():
+		return "Passed, apart from " + known + "."
+	}
+	return strings.Replace(v.outcomeSummary(), "No violation", "No new violation", 1) + " The checkers also found " + known + "."
+}
+
+func (v *runView) outcomeSummary() string {
 	var failed, missed []string
 	waived := 0
 	for _, d := range v.Verdicts {
@@ -122,7 +139,7 @@ func checkerRows(r *Record) (rows []checkerRow) {
 		case d.Outcome == Pass && len(d.Excused) > 0:
 			row.Badge = badge{"waived", "✓ pass with a waiver"}
 		case d.Outcome == Pass && len(d.Known) > 0:
-			row.Badge = badge{"waived", "✓ pass with a known defect"}
+			row.Badge = passWithDefectBadge
 		}
 		rows = append(rows, row)
 	}

@@ -6,9 +6,15 @@ import (
 	"strings"
 )
 
+// localTime names the measure of how long a settled task would have taken its requester.
+const localTime = "time to compute locally"
+
+// taskParts names the measures that add up to a task's time to settle.
+var taskParts = []string{"task waiting time", "task transfer time", "task computing time", "task verification time"}
+
 // TaskTimes returns the distribution of the time to settle, followed by those of its parts. It is empty if no task settled.
 func (r *Record) TaskTimes() (times []Distribution) {
-	for _, name := range []string{"time to settle", "task waiting time", "task transfer time", "task computing time", "task verification time"} {
+	for _, name := range append([]string{"time to settle"}, taskParts...) {
 		d, _ := r.Distribution(name)
 		if d.Count > 0 {
 			times = append(times, d)
@@ -19,7 +25,7 @@ func (r *Record) TaskTimes() (times []Distribution) {
 
 // LocalComparison says whether the requesters would have been faster on their own. It is empty if no task ran on a device.
 func (r *Record) LocalComparison() string {
-	local, _ := r.Distribution("time to compute locally")
+	local, _ := r.Distribution(localTime)
 	if local.Count == 0 {
 		return ""
 	}
@@ -35,9 +41,16 @@ func (r *Record) LocalComparison() string {
 	if 2*tasks < local.Count {
 		winner, tasks = "sharing was faster", local.Count-tasks
 	}
+	all, _ := r.Delay("time to settle")
 	noun := "tasks"
-	if all, _ := r.Delay("time to settle"); all.Finished < all.Asked {
-		noun = "settled tasks, but " + Integer(all.Asked-all.Finished) + " did not settle"
+	switch {
+	case local.Count < all.Finished: // the others needed no device, or settled without an honest worker's result
+		noun = "comparable tasks among the " + Integer(all.Finished) + " that settled"
+	case all.Finished < all.Asked:
+		noun = "settled tasks"
+	}
+	if all.Finished < all.Asked {
+		noun += ", but " + Integer(all.Asked-all.Finished) + " did not settle"
 	}
 	text := fmt.Sprintf("%s for %s of %s %s; locally, p50 is %s", winner, Integer(tasks), Integer(local.Count), noun, Amount(local.At(0.5), local.Unit))
 	if count("tasks without a local device") > 0 {
@@ -60,12 +73,16 @@ func aboutProfile(warning string) bool {
 // taskTimes plots the time to settle and its parts.
 func (v *runView) taskTimes(times []Distribution) figure {
 	times[0] = v.ofAllAsked(times[0])
-	for i := range times {
-		times[i].Total = times[0].Total // a task that did not settle has no parts either
+	settled := times[0].Count
+	for i := range times[1:] {
+		times[1+i].Total = settled
 	}
 	f := figure{ID: v.ID + "-tasks", Title: "Time for a task to settle"}
 	f.plotDistributions(times)
-	f.Caption = "The share of tasks by the time that they took, in all and in each part." + v.unfinished(times[0].Name)
+	f.Caption = "The share of the settled tasks by the time that they took, in all and in each part." + v.unfinished(times[0].Name)
+	if last := times[len(times)-1]; last.Count < settled {
+		f.Caption += fmt.Sprintf(" The parts leave out the %s that settled without an honest worker's result.", Integer(settled-last.Count))
+	}
 	if local := v.LocalComparison(); local != "" {
 		f.Caption += " In this run, " + local + "."
 	}

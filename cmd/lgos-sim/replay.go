@@ -160,6 +160,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 		again += " --ignore-record"
 	}
 	p.run(&o.Record, f.noExcuse.after(again))
+	p.explainKnown("explain ", &o.Record, f.noExcuse.after(shell.Path(arg)))
 	if mayHaveFailed && o.Record.Outcome == results.Pass && dependsOnLuck(t.plan) {
 		f.suggestNetworkSeeds(p, arg)
 	}

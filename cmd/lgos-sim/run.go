@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/internal/meter"
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -152,6 +153,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	finished := f.runJobs(cmd.Context(), jobs, set, m, func(j job, o *scenarios.Outcome) jobResult { return f.save(j, o, out, len(jobs)) }, func(d jobResult) {
 		if several && d.record != nil {
 			p.line(d.record, d.replay)
+			p.explainKnown("  explain ", d.record, shell.Path(d.dir))
 			if p.verbose {
 				p.details(d.record)
 			}

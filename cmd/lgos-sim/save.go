@@ -106,6 +106,7 @@ func (f *runFlags) finish(p *printer, finished []jobResult, out string, several 
 			fmt.Fprintln(p, "index   "+index)
 		} else {
 			p.run(records[0], finished[0].replay)
+			p.explainKnown("explain ", records[0], shell.Path(finished[0].dir))
 			fmt.Fprintln(p, "record  "+filepath.Join(finished[0].dir, results.FileName))
 			log := filepath.Join(finished[0].dir, external.LogName)
 			if info, err := os.Stat(log); err == nil && info.Size() > 0 {

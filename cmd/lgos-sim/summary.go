@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -158,12 +159,11 @@ func (p *printer) summary(r *results.Record) {
 
 // excused prints the violations that the scenario waives, and those of known defects.
 func (p *printer) excused(r *results.Record) {
-	var known []results.KnownDefect
+	known := r.KnownDefects()
 	for _, v := range r.Verdicts {
 		for _, line := range v.Excuses() {
 			p.row("  waived  ", line)
 		}
-		known = append(known, v.Known...)
 	}
 	if p.verbose {
 		for _, k := range known {
@@ -189,6 +189,23 @@ func knownSummary(known []results.KnownDefect) string {
 	}
 	return fmt.Sprintf("%s%s by %s of %s; -v lists them",
 		plural(violations, "violation"), knownSpaces(known), plural(len(defects), "known defect"), whose)
+}
+
+// exceptKnown returns the clause that qualifies a pass in which known defects have shown, or "".
+func exceptKnown(r *results.Record) string {
+	known := r.KnownSummary()
+	if known == "" {
+		return ""
+	}
+	return ", apart from " + known
+}
+
+// explainKnown prints the command that explains the first violation by a known defect, if the run has one. run is its argument.
+func (p *printer) explainKnown(head string, r *results.Record, run string) {
+	known := r.KnownDefects()
+	if len(known) > 0 {
+		fmt.Fprintln(p, head+withExec("lgos-sim explain "+run+" --checker "+shell.Join([]string{known[0].First.Property})))
+	}
 }
 
 // knownSpaces says where known defects have shown, as in " in space town". It is empty unless each violation names its space.
@@ -287,9 +304,9 @@ func worstFirst(r *results.Record, grades []results.Grade) []int {
 func conclusion(r *results.Record, failed []string) string {
 	switch outcome := r.Grade().Outcome; {
 	case outcome == results.Pass && len(r.Expect) > 0:
-		return "as expected: " + strings.ReplaceAll(strings.Join(r.Expect, ", "), "fail ", "") + " failed, and every other checker passed"
+		return "as expected: " + strings.ReplaceAll(strings.Join(r.Expect, ", "), "fail ", "") + " failed, and every other checker passed" + exceptKnown(r)
 	case outcome == results.Pass:
-		return r.Why
+		return r.Why + exceptKnown(r)
 	case r.Problem.Hung():
 		return "the watchdog ended the run; if the call is only slow, raise LGOS_HANG_LIMIT"
 	case r.Problem.Code == string(sim.Livelock):

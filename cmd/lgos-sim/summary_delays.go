@@ -21,6 +21,12 @@ var mainDelays = map[string]struct{ name, claim, finished string }{
 func passLine(r *results.Record, v results.Verdict, width int) string {
 	line := mainDelays[v.Checker]
 	d, measured := r.Delay(line.name)
+	if len(v.Known) > 0 { // its claim does not hold
+		return "no violation, apart from known defects (" + extent(v) + ")"
+	}
+	if v.Checker == "durability" && r.LostWrites() > 0 { // the holders' disks may have a write that none can apply
+		line.claim = "no violation found"
+	}
 	if !measured {
 		return cmp.Or(properties[v.Checker], "no violation found") + " (" + extent(v) + ")"
 	}

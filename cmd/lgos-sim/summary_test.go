@@ -199,12 +199,32 @@ func TestKnownDefectsTakeOneLine(t *testing.T) {
 	r.Verdicts[1].Known = []results.KnownDefect{{Build: "v0.1", Defect: "b", Count: 3}}
 	const want = "  known   1,005 violations by 2 known defects of v0.1, v0.2; -v lists them\n"
 	text := printed(r, false)
-	if !strings.Contains(text, want) || strings.Count(text, "\n") != lines+1 {
+	if !strings.Contains(text, want) || strings.Count(text, "\n") > lines+2 { // the conclusion may wrap
 		t.Errorf("want one more line, %q:\n%s", want, text)
 	}
 	text = printed(r, true)
 	if strings.Count(text, "  known   ") != 3 || !strings.Contains(text, "v0.2 lists ghosts") {
 		t.Errorf("-v must describe each defect:\n%s", text)
+	}
+}
+
+func TestKnownDefectQualifiesThePass(t *testing.T) {
+	r := mainJobRecord()
+	first := results.Violation{Property: "convergence/acknowledged-writes"}
+	r.Verdicts[0].Known = []results.KnownDefect{{Build: "v0.5", Defect: "bad-receipts", Count: 2, First: first}}
+	for _, verbose := range []bool{false, true} {
+		text := printed(r, verbose)
+		if !strings.Contains(text, "\npass    every checker passed, apart from 2 violations by the known defect bad-receipts of v0.5\n") {
+			t.Errorf("the conclusion does not name the defect:\n%s", text)
+		}
+	}
+	if text := printed(r, false); strings.Contains(text, "reach the same state") || strings.Contains(text, "no durable write is lost") {
+		t.Errorf("a checker's line claims what the defect has violated:\n%s", text)
+	}
+	var b strings.Builder
+	(&printer{Writer: &b}).explainKnown("explain ", r, "out")
+	if want := "explain lgos-sim explain out --checker convergence/acknowledged-writes\n"; b.String() != want {
+		t.Errorf("got %q, want %q", &b, want)
 	}
 }
 

@@ -15,11 +15,13 @@ import (
 type Style int
 
 const (
-	Samples Style = iota // layer i is series i: a line through dots
-	Steps                // layer i is series i: each value is a count that holds until the next
-	Areas                // stacked; all layers have the same times
-	Columns              // stacked counts; each point is the start of an Interval
-	Scatter              // dots, on a logarithmic scale
+	Samples   Style = iota // layer i is series i: a line through dots
+	Steps                  // layer i is series i: each value is a count that holds until the next
+	Areas                  // stacked; all layers have the same times
+	Columns                // stacked counts; each point is the start of an Interval
+	Scatter                // dots, on a logarithmic scale
+	Quantiles              // layer i is series i, on a logarithmic scale: dots, joined if they are one Interval apart
+	Totals                 // one area of whole numbers; see RunningTotal
 )
 
 // Layer is one series of a panel. X is the time.
@@ -33,7 +35,7 @@ type Layer struct {
 type Panel struct {
 	Style    Style
 	Unit     string
-	Interval float64 // of Columns
+	Interval float64 // of Columns and Quantiles
 	Layers   []Layer
 }
 
@@ -79,11 +81,11 @@ func (p Panel) scale(axis *plot.Axis, height float64) []plot.Tick {
 		}
 	}
 	steps := max(int(height/24), 1)
-	if p.Style == Scatter {
+	if p.Style == Scatter || p.Style == Quantiles {
 		return p.logScale(axis, values, steps)
 	}
 	axis.Min, axis.Max = 0, NiceTop(slices.Max(append(values, 0)))
-	if p.Style == Steps || p.Style == Columns {
+	if p.Style == Steps || p.Style == Columns || p.Style == Totals {
 		axis.Max = math.Ceil(axis.Max)
 		steps = min(steps, int(axis.Max)) // so that ticks are whole numbers
 	}
@@ -121,7 +123,7 @@ func (p Panel) paint(s surface, floor float64) {
 		return line
 	}
 	tops := p.tops()
-	if p.Style == Areas {
+	if p.Style == Areas || p.Style == Totals {
 		for i, l := range slices.Backward(p.Layers) { // a lower layer covers the foot of a higher one
 			s.area(l, position(tops[i]))
 		}
@@ -134,6 +136,11 @@ func (p Panel) paint(s surface, floor float64) {
 			s.dots(Hue(i), 2.4, position(l.Points))
 		case Steps:
 			s.StrokeLines(LineStyle(i), position(stairs(l.Points)))
+		case Quantiles:
+			for _, stretch := range stretches(l.Points, p.Interval) {
+				s.StrokeLines(LineStyle(i), position(stretch))
+			}
+			s.dots(Hue(i), 1.7, position(l.Points))
 		case Scatter:
 			s.dots(l.Colour, 1.7, position(l.Points))
 		case Columns:
@@ -188,4 +195,21 @@ func stairs(xy plotter.XYs) (line plotter.XYs) {
 		line = append(line, point)
 	}
 	return line
+}
+
+// RunningTotal returns the edge of an area that is zero until the first point, and keeps each value until the next, or the end.
+func RunningTotal(xy plotter.XYs, end float64) plotter.XYs {
+	last := plotter.XY{X: end, Y: xy[len(xy)-1].Y}
+	return stairs(slices.Concat(plotter.XYs{{X: xy[0].X}}, xy, plotter.XYs{last}))
+}
+
+// stretches cuts a line wherever an interval has no point.
+func stretches(xy plotter.XYs, interval float64) (lines []plotter.XYs) {
+	for i, point := range xy {
+		if i == 0 || point.X-xy[i-1].X > 1.5*interval {
+			lines = append(lines, nil)
+		}
+		lines[len(lines)-1] = append(lines[len(lines)-1], point)
+	}
+	return lines
 }

@@ -15,6 +15,7 @@ import (
 const (
 	groups          = 400  // of a measure with too many samples to list; three of each are kept
 	maxFailureTimes = 1000 // of one cause
+	named           = 3    // of the slowest requests of each measure, and of those that it misses without an excuse
 )
 
 // timed lists the measures that follow a client's request to its result. Of several that miss a request, the first gives
@@ -30,15 +31,23 @@ func Of(measures []delays.Measure, unissued []time.Duration) (r results.Requests
 	if len(unissued) > 0 {
 		failed.times[delays.HostDown] = slices.Clone(unissued)
 	}
+	var plotted []delays.Measure
 	for _, name := range append(slices.Clone(timed), firstReply) {
 		i := slices.IndexFunc(measures, func(m delays.Measure) bool { return m.Name == name })
 		if i < 0 {
 			continue
 		}
-		failed.add(measures[i].Misses)
+		late := failed.add(measures[i].Misses)
+		r.Slowest = append(r.Slowest, earliest(name, late)...)
 		if name != firstReply && len(measures[i].Samples) > 0 {
-			r.Latencies = append(r.Latencies, latencies(measures[i]))
+			plotted = append(plotted, measures[i])
 		}
+	}
+	period := choosePeriod(plotted)
+	r.Period = results.Seconds(period)
+	for _, m := range plotted {
+		r.Latencies = append(r.Latencies, latencies(m, period))
+		r.Slowest = append(r.Slowest, slowest(m)...)
 	}
 	for _, cause := range slices.Sorted(maps.Keys(failed.times)) {
 		r.Failures = append(r.Failures, countFailures(cause, failed.times[cause]))
@@ -57,18 +66,57 @@ type failures struct {
 	seen  map[request]bool
 }
 
-func (f failures) add(misses []delays.Miss) {
+// add counts the requests that no earlier measure has missed, and returns those of them that have no excuse.
+func (f failures) add(misses []delays.Miss) (late []delays.Miss) {
 	for _, m := range misses {
 		if m.Cause == delays.Unobserved { // it may well have succeeded
 			continue
 		}
 		for _, w := range m.Requests {
-			if id := (request{w.Host, w.Request}); !f.seen[id] {
-				f.seen[id] = true
-				f.times[m.Cause] = append(f.times[m.Cause], w.Begin)
+			id := request{w.Host, w.Request}
+			if f.seen[id] {
+				continue
+			}
+			f.seen[id] = true
+			f.times[m.Cause] = append(f.times[m.Cause], w.Begin)
+			if m.Cause.Late() {
+				late = append(late, delays.Miss{Work: w, Cause: m.Cause})
 			}
 		}
 	}
+	return late
+}
+
+// earliest names the first of the requests that a measure misses.
+func earliest(measure string, late []delays.Miss) (list []results.SlowRequest) {
+	slices.SortFunc(late, func(a, b delays.Miss) int { return compareWork(a.Work, b.Work) })
+	for _, m := range late[:min(len(late), named)] {
+		x := slowRequest(measure, m.Work)
+		x.Cause = string(m.Cause)
+		list = append(list, x)
+	}
+	return list
+}
+
+// slowest names the requests that took longest. Of equally slow ones, the earlier comes first.
+func slowest(m delays.Measure) (list []results.SlowRequest) {
+	samples := slices.SortedFunc(slices.Values(m.Samples), func(a, b delays.Sample) int {
+		return cmp.Or(cmp.Compare(b.Took, a.Took), compareWork(a.Work, b.Work))
+	})
+	for _, s := range samples[:min(len(samples), named)] {
+		x := slowRequest(m.Name, s.Work)
+		x.Took = results.Seconds(s.Took)
+		list = append(list, x)
+	}
+	return list
+}
+
+func compareWork(a, b delays.Work) int {
+	return cmp.Or(cmp.Compare(a.Begin, b.Begin), cmp.Compare(a.Host, b.Host), cmp.Compare(a.Request, b.Request))
+}
+
+func slowRequest(measure string, w delays.Work) results.SlowRequest {
+	return results.SlowRequest{Measure: measure, Host: int(w.Host), Request: w.Request, Kind: w.Kind, At: results.Seconds(w.Begin)}
 }
 
 // countFailures counts equal times, at the finest power of ten that gives few enough.
@@ -89,8 +137,8 @@ func countFailures(cause delays.Cause, times []time.Duration) results.RequestFai
 	}
 }
 
-func latencies(m delays.Measure) results.RequestLatencies {
-	l := results.RequestLatencies{Name: m.Name, Finished: len(m.Samples)}
+func latencies(m delays.Measure, period time.Duration) results.RequestLatencies {
+	l := results.RequestLatencies{Name: m.Name, Finished: len(m.Samples), Periods: periods(m, period)}
 	for _, s := range thin(slices.SortedFunc(slices.Values(m.Samples), byBegin)) {
 		l.At = append(l.At, results.Seconds(s.Begin.Truncate(time.Millisecond)))
 		l.Took = append(l.Took, results.Seconds(s.Took.Round(time.Microsecond)))

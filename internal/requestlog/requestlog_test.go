@@ -26,6 +26,9 @@ func TestEachFailedRequestCountsOnce(t *testing.T) {
 		{Cause: "at a host that was down", Excused: true, At: []results.Seconds{2 * second, 7 * second}, N: []int{2, 1}},
 		{Cause: "missed the deadline", At: []results.Seconds{second}, N: []int{1}},
 		{Cause: "still open", At: []results.Seconds{3 * second}, N: []int{1}},
+	}, Slowest: []results.SlowRequest{
+		{Measure: "time to settle", Host: 1, Request: 1, At: second, Cause: "missed the deadline"},
+		{Measure: "time to first reply", Host: 1, Request: 3, At: 3 * second, Cause: "still open"},
 	}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v\nwant %+v", got, want)
@@ -57,5 +60,31 @@ func TestManyRequestsKeepTheirPeaksAndCounts(t *testing.T) {
 	}
 	if total != n || len(f.At) != 301 {
 		t.Errorf("%d failures at %d times, want %d at one time per 100 ms", total, len(f.At), n)
+	}
+}
+
+func TestPeriodsAndSlowestCoverAllRequests(t *testing.T) {
+	var samples []delays.Sample
+	for i := range 3000 { // 100 a second; those of each second take 1 ms to 100 ms
+		work := delays.Work{Host: 2, Request: uint64(i), Kind: "send_message", Begin: time.Duration(i) * 10 * time.Millisecond}
+		samples = append(samples, delays.Sample{Work: work, Took: time.Duration(100-i%100) * time.Millisecond})
+	}
+	samples[150].Took = time.Minute
+	r := Of([]delays.Measure{delays.Of("durability", "time to durable", samples)}, nil)
+
+	const ms = second / 1000
+	got := r.Latencies[0].Periods
+	want := []results.RequestPeriod{
+		{At: 0, Finished: 100, Made: 100, P50: 50 * ms, P90: 90 * ms, P99: 99 * ms},
+		{At: second, Finished: 99, Made: 100, P50: 51 * ms, P90: 91 * ms, P99: 100 * ms},
+	}
+	if last := (results.RequestPeriod{At: 61 * second, Finished: 1}); r.Period != second || !slices.Equal(got[:2], want) || got[len(got)-1] != last {
+		t.Errorf("the periods of %v are %+v", r.Period, got)
+	}
+	slow := func(id uint64, took results.Seconds) results.SlowRequest {
+		return results.SlowRequest{Measure: "time to durable", Host: 2, Request: id, Kind: "send_message", At: results.Seconds(id) * 10 * ms, Took: took}
+	}
+	if !slices.Equal(r.Slowest, []results.SlowRequest{slow(150, 60*second), slow(0, 100*ms), slow(100, 100*ms)}) {
+		t.Errorf("the slowest are %+v", r.Slowest)
 	}
 }

@@ -150,8 +150,9 @@ func (d *taskLiveness) checkGivingUp(t *model.Operation, own *model.OpSet) bool 
 			d.props.giveUpDelay.Check()
 			return true
 		}
-		return d.failUnless(d.props.giveUpDelay, excuse, taskViolation(t).Want("after at least %v", tries).Got("after %v", at-t.At), t,
-			"was given up too early")
+		v := taskViolation(t).Want("after at least %v", tries).Got("after %v", at-t.At)
+		d.failUnless(d.props.giveUpDelay, excuse, v, t, "was given up too early")
+		return true
 	}
 	if isBlind(t) {
 		tries *= 2 // once for the commitments and once for the reveals
@@ -185,7 +186,7 @@ func (d *taskLiveness) checkResultShown(t, acceptance *model.Operation) bool {
 }
 
 // checkPromptAcceptance checks that a quorum waited at the requester for at most one step before it was accepted.
-func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) bool {
+func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) {
 	a, ok := model.DecodeArgs[model.AcceptArgs](d.History.CBOR, acceptance)
 	ready := time.Duration(0)
 	selected := d.selectionTimes(t)
@@ -216,9 +217,8 @@ func (d *taskLiveness) checkPromptAcceptance(t, acceptance *model.Operation) boo
 		p.Check()
 	default:
 		v := taskViolation(t).Ops(acceptance.ID).Want("within %v", d.History.Truth.Node.StepCPU).Got("%v", wait)
-		return d.failUnless(p, d.lateAcceptanceExcuse(t, acceptance, ready), v, t, "had its quorum at %v, but acceptance %s came late", ready, acceptance)
+		d.failUnless(p, d.lateAcceptanceExcuse(t, acceptance, ready), v, t, "had its quorum at %v, but acceptance %s came late", ready, acceptance)
 	}
-	return true
 }
 
 // lateAcceptanceExcuse returns why a requester may not have accepted a quorum when it was ready, or nil. Soon after a boot

@@ -259,7 +259,7 @@ func (d *taskLiveness) willing(h sim.HostID) bool {
 	return r != nil && r.On && r.FirstStatus == step.Accepted && (!known || reported)
 }
 
-// checkTasks checks each task of an honest requester in the space, up to its first violation.
+// checkTasks checks each task of an honest requester in the space, up to its first broken promise: a rule may only warn.
 func (d *taskLiveness) checkTasks(members container.Bitset) {
 	accepted := map[decode.Key]*model.Operation{}
 	for _, i := range members.Members() {
@@ -279,7 +279,8 @@ func (d *taskLiveness) checkTasks(members container.Bitset) {
 		var ok bool
 		if a := accepted[t.ID]; a != nil {
 			d.props.quorumAccepted.Check()
-			ok = d.checkPromptAcceptance(t, a) && d.checkResultShown(t, a)
+			d.checkPromptAcceptance(t, a)
+			ok = d.checkResultShown(t, a)
 		} else {
 			ok = d.checkOpenTask(t)
 		}

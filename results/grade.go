@@ -42,6 +42,9 @@ func (r *Record) Grades() []Grade {
 		case v.Outcome == Pass && len(v.Excused) > 0:
 			g.Why += "; waived: " + strings.Join(v.Excuses(), "; ")
 		}
+		if g.Outcome == Pass && len(v.Warnings) > 0 {
+			g.Why += "; warning: " + strings.Join(v.RuleWarnings(), "; ")
+		}
 		for _, k := range v.Known {
 			if g.Outcome == Pass {
 				g.Why += "; " + k.String()

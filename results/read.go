@@ -138,10 +138,12 @@ func checkProperties(v Verdict) (field, why, fix string) {
 			return fmt.Sprintf("properties[%d].class", i), fmt.Sprintf("%q is not a class", p.Class), fmt.Sprintf("one of %v", propertyClasses())
 		}
 	}
-	for i, x := range slices.Concat(v.Violations, v.Excused) {
+	for i, x := range slices.Concat(v.Violations, v.Excused, v.Warnings) {
 		at := fmt.Sprintf("violations[%d]", i)
-		if i >= len(v.Violations) {
-			at = fmt.Sprintf("excused[%d]", i-len(v.Violations))
+		if n := i - len(v.Violations); n >= len(v.Excused) {
+			at = fmt.Sprintf("warnings[%d]", n-len(v.Excused))
+		} else if n >= 0 {
+			at = fmt.Sprintf("excused[%d]", n)
 		}
 		if _, ok := v.Property(x.Property); !ok {
 			return at + ".property", fmt.Sprintf("%q is not among the verdict's properties", x.Property), "a checker declares each property that it reports"

@@ -100,6 +100,8 @@ type Record struct {
 	Events   uint64   `json:"events"`             // inputs handled, over all hosts
 	Bound    uint64   `json:"bound,omitempty"`    // the --max-events limit, if it stopped the run
 
+	WaivedRules []WaivedRule `json:"waived_rules,omitempty"` // the conformance rules that the build waives, whether or not this run violated them
+
 	Build  Build  `json:"build"`  // the build that made the run
 	Device Device `json:"device"` // the device that ran compute jobs
 

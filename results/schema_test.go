@@ -37,7 +37,7 @@ func TestSchemaDocumentsTheRecord(t *testing.T) {
 
 func schema(t *testing.T) map[string]any {
 	var decls []ast.Decl
-	for _, name := range []string{"record.go", "verdict.go", "builds.go", "idle.go", "delay.go", "requests.go"} {
+	for _, name := range []string{"record.go", "verdict.go", "builds.go", "idle.go", "delay.go", "requests.go", "conformance.go"} {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.ParseComments)
 		if err != nil {
 			t.Fatal(err)

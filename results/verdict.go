@@ -22,6 +22,8 @@ type Verdict struct {
 	Violations []Violation `json:"violations,omitempty"` // the first of each violated property; why, at_s and event describe the first in this list
 	Excused    []Violation `json:"excused,omitempty"`    // the first of each violated property that is waived; these decide nothing
 
+	Warnings []Violation `json:"warnings,omitempty"` // the first of each violated conformance rule that the run does not enforce; these decide nothing
+
 	Later []Violation `json:"later_violations,omitempty"` // up to 20 more of each property in violations, in the order in which they were found
 
 	Known []KnownDefect `json:"known,omitempty"` // violations that known defects of released builds explain; these decide nothing either
@@ -36,7 +38,9 @@ type Property struct {
 	Checked   int           `json:"checked"`            // cases that were decided, the violated ones included
 	Violated  int           `json:"violated,omitempty"` // cases in which it did not hold
 	Skipped   []Skip        `json:"skipped,omitempty"`  // cases that were excused or not evaluated, by reason
-	Waived    string        `json:"waived,omitempty"`   // why the scenario excuses its violations
+	Waived    string        `json:"waived,omitempty"`   // why the scenario or the build excuses its violations
+
+	OnlyWarns bool `json:"only_warns,omitempty"` // it is a conformance rule that the run does not enforce, so its violations are warnings
 
 	Held         int            `json:"held,omitempty"`          // checked cases in which it held; absent up to v0.4
 	Excused      []ExcusedCases `json:"excused,omitempty"`       // the skipped cases that were violations, by excuse; only from checkers that declare excuses
@@ -180,6 +184,9 @@ func (p Property) Counts() string {
 	}
 	if p.Waived != "" {
 		text += ", waived"
+	}
+	if p.OnlyWarns && p.Violated > 0 {
+		text += ", a warning"
 	}
 	if len(p.Excused) == 0 && len(p.NotEvaluated) == 0 {
 		return text + skipClause("skipped", p.Skipped)

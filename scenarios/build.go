@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/sigcache"
@@ -15,6 +16,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/trigger"
@@ -72,6 +74,8 @@ type builder struct {
 	signaling overlay.Signaling
 	addresses []ed25519.PrivateKey // by host: the key to which its address is bound
 	exposed   int                  // honest hosts that Byzantine ones can surround in some space, for lack of an honest anchor
+
+	waivedRules []results.WaivedRule // those of the build
 }
 
 // prepare turns a scenario into a simulator configuration. It generates a plan unless it is given one.
@@ -220,6 +224,11 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	if err := b.addCheckers(); err != nil {
 		return nil, err
 	}
+	waivers, err := conformance.Waivers()
+	if err != nil {
+		return nil, err
+	}
+	b.relaxRules(waivers)
 	if err := waiveProperties(s.Waive, b.config.Checkers); err != nil {
 		return nil, err
 	}

@@ -160,6 +160,7 @@ func settingCases() map[string][]settingCase {
 			{want: takesEffect, values: "none compute/few-workers", keys: oneWorker},
 			{want: isUnused, values: "availability/no-quorum gone/no-quorum"},
 		},
+		"enforce": {{want: takesEffect, values: "all none", observe: warningRules}},
 		"senders": {
 			{want: takesEffect, values: "1 6"},
 			{want: isLimited, values: "7 9"},
@@ -301,6 +302,19 @@ func checkedCounts(t *testing.T, s Scenario, set Settings) string {
 		counts = append(counts, v.Checked)
 	}
 	return fmt.Sprint(counts)
+}
+
+// warningRules returns the conformance rules whose violations would be warnings.
+func warningRules(t *testing.T, s Scenario, set Settings) string {
+	var ids []string
+	for _, v := range runWithSettings(t, s, set).Record.Verdicts {
+		for _, p := range v.Properties {
+			if p.OnlyWarns {
+				ids = append(ids, p.ID)
+			}
+		}
+	}
+	return fmt.Sprint(ids)
 }
 
 // sharedOperations returns the number of operations in the shared store after a run.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // plansDir holds the regression cases.
@@ -124,6 +125,7 @@ func runPlans(t *testing.T, folder string) (events uint64) {
 			if testing.Short() && slices.Contains(costliestPlans, filepath.Base(file)) {
 				t.Skip("-short: make test-all and ci run this plan")
 			}
+			spec.WarnByDefault(&p.Scenario)
 			o, err := p.Run(Settings{})
 			if err != nil {
 				t.Fatal(err)

@@ -79,6 +79,10 @@ func (b *builder) record(res *sim.Result, m meter) results.Record {
 	}
 	r.Warnings = append(append(r.Warnings, b.dataWarnings()...), b.knownPanic(res)...)
 	r.Warnings = append(r.Warnings, b.coreWarnings()...)
+	r.WaivedRules = slices.Clone(b.waivedRules)
+	for _, v := range r.Verdicts {
+		r.Warnings = append(r.Warnings, v.RuleWarnings()...)
+	}
 	if b.undeclared != nil && r.Outcome == results.Fail {
 		r.Warnings = append(r.Warnings, b.undeclared.String())
 	}

@@ -35,6 +35,7 @@ func (b *builder) verdict(v sim.Verdict) results.Verdict {
 	for _, p := range v.Properties {
 		out.Properties = append(out.Properties, casecount.Of(p))
 	}
+	separateWarnings(&out)
 	return out
 }
 

@@ -119,6 +119,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	b.addScriptVerdicts(&out.Record, res, w)
 	out.Record.Idle = b.idleParts(res, out.Record.Verdicts)
 	b.addMix(&out.Record)
+	b.adviseOnRules(&out.Record)
 	addDevice(&out.Record, kind, dev.Info(), compute.Stats())
 	if set.Workers > 0 && res.Broke != "" {
 		out.Record.Warnings = append(out.Record.Warnings, "workers finished the window in which the run broke: its digest is reproducible only with --workers "+fmt.Sprint(set.Workers))

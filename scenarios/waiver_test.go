@@ -30,6 +30,7 @@ func runWithLongerBackoff(t *testing.T, waivers ...Waiver) results.Record {
 
 func TestWaiverExcusesAConformanceProperty(t *testing.T) {
 	const id = "signaling/redial-backoff"
+	skipIfWaived(t, id)
 	r := runWithLongerBackoff(t, Waiver{Checker: "signaling", Property: "client-lease", Why: "another property"})
 	v, _ := r.Verdict("signaling")
 	if r.Outcome != results.Fail || !strings.HasPrefix(r.Why, id+": host ") || !strings.Contains(r.Why, "[conformance") {

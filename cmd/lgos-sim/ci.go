@@ -35,6 +35,7 @@ type ciFlags struct {
 	plans, known, annotations, compare string
 	shard, base, maxMem, failSlower    string
 	against                            againstFlags
+	enforce                            enforceFlag
 	undirected                         bool
 
 	clone        string // the top folder of the source of lgos-sim, if the working folder is in it
@@ -50,6 +51,9 @@ func newCI() *cobra.Command {
 remaining budget on the scenarios with more seeds, and half on a sweep. All seeds are derived from
 the commit, or from --seed. If you name scenarios, ci runs only those, and sweeps over them instead
 of generated ones. Each distinct failure is shrunk and explained, in 30 % of the budget.
+
+In generated runs and the built-in plans, the violation of a conformance rule is a warning.
+--enforce chooses the rules that fail generated runs and all plans. Scenarios keep their own choice.
 
 Each of your files runs once as written, at its own size unless you give --nodes. With a file or
 folder, the only plans replayed are those of --plans.
@@ -106,6 +110,7 @@ vacuous or invalid run, an undecided --fail-slower, or another node; 3 usage or 
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop runs as unknown if the heap, which they share, exceeds `SIZE`")
 	fs.BoolVar(&f.Strict, "strict", false, strictUsage)
 	f.against.add(fs)
+	f.enforce.add(fs)
 	fs.StringVar(&f.Out, "out", ciDir, "write the results to `FOLDER`")
 	fs.StringVar(&f.plans, "plans", "", "replay the plans in `FOLDER` instead of the built-in regression plans")
 	fs.StringVar(&f.known, "known", "", "`FILE` of known failures")
@@ -160,8 +165,9 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		return nil, err
 	}
 	warnOfIgnored(cmd,
-		noEffect{f.onlyPerformance(), "seeds plans known repeat base undirected corpus against against-share", "with --performance only"},
+		noEffect{f.onlyPerformance(), "seeds plans known repeat base undirected corpus against against-share enforce", "with --performance only"},
 		noEffect{f.onlyPerformance() && len(args) == 0, "nodes", "with --performance only, unless you name scenarios"},
+		noEffect{len(args) > 0 && f.plans == "" && !slices.ContainsFunc(args, isBuiltIn), "enforce", "on your files, which have the key enforce"},
 		noEffect{f.Seed == 0, "seed", "because 0 stands for the commit's seed"},
 	)
 	commitIsGiven := f.Commit != ""
@@ -194,11 +200,7 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 	f.Line = func(seed uint64, r search.Recipe) string {
 		return "lgos-sim " + shell.Join(f.sweep(seed).replayArgs(swept, r))
 	}
-	f.DirectedLine = func(run *search.DirectedRun) string {
-		sweep := f.sweep(run.SweepSeed)
-		sweep.generator = run.Generator
-		return "lgos-sim " + shell.Join(sweep.replayArgs(nil, run.Recipe))
-	}
+	f.DirectedLine = func(run *search.DirectedRun) string { return f.sweep(run.SweepSeed).directedCommand(run) }
 	f.Phase = func(r *ci.Report, what string) {
 		if what == "sweep" && f.Own && len(r.SweepArgs) < len(f.Scenarios) {
 			swept = r.SweepArgs // a folder would stand for more
@@ -219,6 +221,11 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		return nil, err
 	}
 	return ci.Run(f.Options)
+}
+
+func isBuiltIn(name string) bool {
+	_, found := scenarios.Find(name)
+	return found
 }
 
 func (f *ciFlags) onlyPerformance() bool { return f.Performance == ci.PerformanceOnly }
@@ -259,7 +266,7 @@ func (f *ciFlags) sweep(seed uint64) *sweepFlags {
 	if f.Own {
 		return &sweepFlags{seed: seed, maxNodes: cmp.Or(f.Nodes, ci.SmallNodes), against: f.against, strict: f.Strict, maxMem: f.maxMem}
 	}
-	return &sweepFlags{seed: seed, nodes: f.Nodes, generator: search.NewestGenerator, against: f.against, maxMem: f.maxMem}
+	return &sweepFlags{seed: seed, nodes: f.Nodes, generator: search.NewestGenerator, against: f.against, enforce: f.enforce, maxMem: f.maxMem}
 }
 
 // loadSources reads the named scenarios, files and folders, and prints their warnings. The error has the mistakes of all.
@@ -337,6 +344,7 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 		return err
 	}
 	f.Against.Build, f.Against.Share = f.against.build, f.against.share
+	f.Enforce = f.enforce.String()
 	f.Scenarios, err = loadSources(stderr, args, f.Strict)
 	err = cmp.Or(err, checkDistinctNames(f.Scenarios))
 	if err != nil {

@@ -32,7 +32,7 @@ func TestCIFindsAPlantedBug(t *testing.T) {
 	slow.Skip(t)
 	binary, dir := planted(t, "wire-push-drops-last"), t.TempDir()
 	out := filepath.Join(dir, "out")
-	cmd := exec.CommandContext(t.Context(), binary, "ci", "calm-day", "--nodes", "12", "--seeds", "1", "--repeat", "0", "--commit", "0123456", "--out", out)
+	cmd := exec.CommandContext(t.Context(), binary, "ci", "calm-day", "--nodes", "12", "--seeds", "1", "--repeat", "0", "--commit", "0123456", "--out", out, "--enforce", "all")
 	cmd.Dir = dir // in the clone, ci would refuse this node
 	cmd.Env = append(os.Environ(), "GITHUB_ACTIONS=true", "GITHUB_STEP_SUMMARY="+filepath.Join(dir, "step.md"))
 	b, err := cmd.CombinedOutput()

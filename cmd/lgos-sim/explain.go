@@ -105,6 +105,7 @@ both builds behave the same; 3 usage or setup error.`,
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")
 	f.against.add(fs)
 	f.noExcuse.add(fs)
+	f.enforce.add(fs)
 	fs.StringArrayVar(&f.set, "set", nil, "scenario setting as `KEY=VALUE`, for NAME@SEED")
 	return cmd
 }

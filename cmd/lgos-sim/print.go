@@ -164,9 +164,13 @@ func (p *printer) scriptWarnings(r *results.Record) {
 	}
 }
 
-// otherWarnings returns the warnings that are not about steps, assertions or the device.
+// otherWarnings returns the warnings that are not about steps, assertions, conformance rules or the device.
 func otherWarnings(r *results.Record) []string {
-	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return results.AboutScript(w) || w == r.Device.Fallback })
+	shown := []string{r.Device.Fallback}
+	for _, v := range r.Verdicts {
+		shown = append(shown, v.RuleWarnings()...)
+	}
+	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w string) bool { return results.AboutScript(w) || slices.Contains(shown, w) })
 }
 
 // published prints this run's metrics beside those of the paper that the scenario reproduces.

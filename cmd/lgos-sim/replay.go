@@ -31,6 +31,7 @@ type replayFlags struct {
 	set      []string
 	against  againstFlags
 	noExcuse noExcuseFlag
+	enforce  enforceFlag
 
 	ignoreRecord bool
 	luck, out    string
@@ -78,10 +79,11 @@ step has its recorded digest, and 1 at the first that does not. --until also tak
 	cmd.Flags().StringVar(&f.out, "out", "", "with --luck: save the plan of each run that does not pass in `FOLDER`")
 	f.against.add(cmd.Flags())
 	f.noExcuse.add(cmd.Flags())
+	f.enforce.add(cmd.Flags())
 	return cmd
 }
 
-// settings returns the settings of a replay. Flags cannot override what a plan fixes, but --no-excuse changes the target.
+// settings returns the settings of a replay. Flags cannot override what a plan fixes, but --no-excuse and --enforce change the target.
 func (f *replayFlags) settings(cmd *cobra.Command, t *target) (scenarios.Settings, error) {
 	if t.plan != nil && (f.nodes != 0 || len(f.set) > 0) {
 		return scenarios.Settings{}, fmt.Errorf("the plan fixes nodes and settings: remove --nodes and --set")
@@ -90,11 +92,12 @@ func (f *replayFlags) settings(cmd *cobra.Command, t *target) (scenarios.Setting
 		return scenarios.Settings{}, fmt.Errorf("the plan fixes the builds of its hosts: remove --against")
 	}
 	set, err := parseSet(f.set)
-	out := scenarios.Settings{Nodes: f.nodes, Set: f.noExcuse.addTo(set), Device: f.device, Workers: f.workers}
+	out := scenarios.Settings{Nodes: f.nodes, Set: f.enforce.addTo(f.noExcuse.addTo(set)), Device: f.device, Workers: f.workers}
 	if f.against.apply(&out); t.record != nil {
 		out.Limits.MaxEvents = t.record.Bound // a run that --max-events ended stops at the same event
 	}
 	f.noExcuse.applyTo(t)
+	f.enforce.applyTo(t)
 	if t.plan == nil {
 		seeded := out
 		seeded.Seed = t.seed
@@ -159,8 +162,8 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if f.ignoreRecord {
 		again += " --ignore-record"
 	}
-	p.run(&o.Record, f.noExcuse.after(again))
-	p.explainKnown("explain ", &o.Record, f.noExcuse.after(shell.Path(arg)))
+	p.run(&o.Record, f.enforce.after(f.noExcuse.after(again)))
+	p.explainKnown("explain ", &o.Record, f.enforce.after(f.noExcuse.after(shell.Path(arg))))
 	if mayHaveFailed && o.Record.Outcome == results.Pass && dependsOnLuck(t.plan) {
 		f.suggestNetworkSeeds(p, arg)
 	}

@@ -23,7 +23,7 @@ import (
 // suggestNetworkSeeds points from a plan that passes to --luck.
 func (f *replayFlags) suggestNetworkSeeds(p *printer, arg string) {
 	p.row("note    ", "if this plan failed before, other timing may hide its bug; to try other network seeds:")
-	fmt.Fprintln(p, "        "+withExec(f.noExcuse.after("lgos-sim replay "+shell.Path(arg)+" --luck 1..20")))
+	fmt.Fprintln(p, "        "+withExec(f.enforce.after(f.noExcuse.after("lgos-sim replay "+shell.Path(arg)+" --luck 1..20"))))
 }
 
 // hasRandomNetwork reports whether the network seed decides anything outside the fault windows of a plan.

@@ -42,6 +42,7 @@ type runFlags struct {
 	profile, strict   bool
 	against           againstFlags
 	noExcuse          noExcuseFlag
+	enforce           enforceFlag
 	variant           variantFlag
 
 	seedGiven bool // --seed or --seeds replaces the seeds that scenarios name
@@ -86,6 +87,7 @@ of the second are called NAME_2.`,
 	fs.StringSliceVar(&f.record, "record", nil, "save the inputs of `HOSTS`, such as 3,7-9 or a group, for replay --host")
 	f.against.add(fs)
 	f.noExcuse.add(fs)
+	f.enforce.add(fs)
 	fs.BoolVar(&f.all, "all", false, "run every built-in scenario")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.BoolVar(&f.poison, "poison", false, "overwrite buffers after use, to find code that retains them")
@@ -241,7 +243,7 @@ func (f *runFlags) settings() (scenarios.Settings, error) {
 	if set.Set, err = parseSet(f.set); err != nil {
 		return set, err
 	}
-	set.Set = f.noExcuse.addTo(set.Set)
+	set.Set = f.enforce.addTo(f.noExcuse.addTo(set.Set))
 	set.Limits.MaxMem, err = parseMaxMem(f.maxMem)
 	if err != nil {
 		return set, err

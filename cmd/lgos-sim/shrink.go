@@ -61,6 +61,7 @@ as it does; 3 usage or setup error.`,
 	fs.BoolVar(&f.story, "story", false, "also write the requests as a scenario with steps, to "+storyName)
 	f.replay.addForSeed(fs)
 	f.replay.noExcuse.add(fs)
+	f.replay.enforce.add(fs)
 	return cmd
 }
 

@@ -157,10 +157,13 @@ func (p *printer) summary(r *results.Record) {
 	p.row(p.mark(r.Grade().Outcome, 8), conclusion(r, failed))
 }
 
-// excused prints the violations that the scenario waives, and those of known defects.
+// excused prints the violations that fail nothing: warnings, those that are waived, and those of known defects.
 func (p *printer) excused(r *results.Record) {
 	known := r.KnownDefects()
 	for _, v := range r.Verdicts {
+		for _, line := range v.RuleWarnings() {
+			p.row("  warning ", line)
+		}
 		for _, line := range v.Excuses() {
 			p.row("  waived  ", line)
 		}

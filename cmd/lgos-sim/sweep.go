@@ -50,6 +50,7 @@ type sweepFlags struct {
 	replicas, ahead  int
 	against          againstFlags
 	noExcuse         noExcuseFlag
+	enforce          enforceFlag
 	directed         bool
 	since, corpus    string
 }
@@ -66,7 +67,8 @@ later: its faults, size, workload, network or network seed are changed. If more 
 differs from the scenario, only the checkers and the assertions with invariant: true count.
 
 Generator 6 adds focused runs, which are small and keep to one theme, such as map, rooms or rollout.
-They get a third of the CPU time, or all of it with --focused or --theme.
+They get a third of the CPU time, or all of it with --focused or --theme. In its runs, the
+violation of a conformance rule is a warning; --enforce all makes it a failure.
 
 All choices follow from --seed. Replay a finding from its plan, or with sweep --only RECIPE.
 Finished runs are stored in --out/` + search.HistoryName + ` (SQLite), so repeating an interrupted command
@@ -119,6 +121,7 @@ goal that a generated sweep of 20,000 broad runs never reached (600 with --gener
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
 	f.against.add(fs)
 	f.noExcuse.add(fs)
+	f.enforce.add(fs)
 	fs.StringVar(&f.out, "out", sweepDir, "`FOLDER` for the history and findings")
 	fs.Float64Var(&f.fresh, "fresh", 0, "fraction of runs that are new rather than mutated\n(default: 0.9 from generator 2 on, otherwise 0.5)")
 	fs.Float64Var(&f.repeat, "repeat", 0.05, "fraction of runs repeated to check determinism")
@@ -256,7 +259,7 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	if o.Set, err = parseSet(f.set); err != nil {
 		return o, nil, err
 	}
-	o.Set = f.noExcuse.addTo(o.Set)
+	o.Set = f.enforce.addTo(f.noExcuse.addTo(o.Set))
 	swept, err = f.addBases(stderr, &o, args)
 	return o, swept, err
 }
@@ -364,6 +367,7 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	}
 	line = append(line, f.against.args()...)
 	line = append(line, f.noExcuse.args()...)
+	line = append(line, f.enforce.args()...)
 	line = append(line, execArgs()...)
 	return append(line, "--only", r.String())
 }

@@ -100,9 +100,20 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	}
 	s := d.Summary()
 	outcome, why := probedOutcome(&s, ctx.Err() != nil)
-	unwritten := f.writePage(ctx, p, f.directedPage(&s, findings, outcome, why), o.Limits)
+	page := f.directedPage(&s, findings, outcome, why)
+	unwritten := page.Coverage.AddDirectedWarnings(&s, f.directedCommand, func(rule string) string {
+		return filepath.Join(f.out, fmt.Sprintf("directed-%d-warning-%s", f.seed, rule))
+	})
+	unwritten = firstError(unwritten, f.writePage(ctx, p, page, o.Limits))
+	p.ruleWarnings(&page.Coverage)
 	f.printProbed(p, &s, outcome)
 	return firstError(unwritten, exitFor(outcome, why))
+}
+
+// directedCommand returns the command that repeats a run of a directed search from its recipe.
+func (f sweepFlags) directedCommand(run *search.DirectedRun) string {
+	f.seed, f.generator = run.SweepSeed, run.Generator
+	return "lgos-sim " + shell.Join(f.replayArgs(nil, run.Recipe))
 }
 
 // reportDirected saves and prints a failing run, and describes it for the page.

@@ -26,6 +26,9 @@ func (f *sweepFlags) emptyPage(subject string, outcome results.Outcome) *triage.
 	if f.generator != 0 {
 		page.Facts = append(page.Facts, triage.Fact{Label: "Generator", Text: fmt.Sprint(f.generator)})
 	}
+	for _, note := range triage.WaiverNotes() {
+		page.Notes = append(page.Notes, triage.Fact{Label: "waived", Text: note})
+	}
 	if commit := search.Commit(); commit != "" {
 		page.Facts = append(page.Facts, triage.Fact{Label: "Commit", Text: commit})
 	}

@@ -44,6 +44,8 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	if err != nil {
 		return err
 	}
+	coverage := triage.CoverageOfSweep(&s, func(r search.Recipe) string { return "lgos-sim " + shell.Join(f.replayArgs(args, r)) })
+	p.ruleWarnings(&coverage)
 	for _, sort := range slices.Sorted(maps.Keys(s.Sorts)) {
 		r := s.First[sort]
 		why, _, _ := strings.Cut(r.Why, "\n") // a stack trace may follow
@@ -92,6 +94,14 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 		return exitFor(worst, "interrupted: the sweep cannot be resumed, because "+s.Unresumable)
 	}
 	return exitFor(worst, "interrupted: repeat the command to resume")
+}
+
+// ruleWarnings prints the conformance rules that this build waives, and those that runs have violated without failing.
+func (p *printer) ruleWarnings(c *triage.Coverage) {
+	for _, note := range triage.WaiverNotes() {
+		p.row("waived  ", note)
+	}
+	fmt.Fprint(p, c.WarningsText())
 }
 
 // kindsOfRuns counts the focused runs and the broad ones apart, if a sweep has both.

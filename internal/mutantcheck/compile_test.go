@@ -18,6 +18,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"golang.org/x/tools/go/packages"
+
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 )
 
 const (
@@ -32,6 +34,8 @@ type edit struct {
 	Find    string `yaml:"find"`
 	Replace string `yaml:"replace"`
 	Also    []edit `yaml:"also"` // each must compile on its own
+
+	Property string `yaml:"property"`
 }
 
 // TestMutantsCompile has one subtest for each package that mutants edit, so that -run can pick one. Every edit must
@@ -103,6 +107,9 @@ func readEdits(t *testing.T) []edit {
 		e := edit{name: filepath.Base(file)}
 		if err := yaml.Unmarshal(read(t, file), &e); err != nil {
 			t.Fatalf("%s: %v", file, err)
+		}
+		if conformance.WhyWaived(e.Property) != "" { // it is retired, and its mechanism may be gone
+			continue
 		}
 		edits = append(edits, e)
 		for _, also := range e.Also {

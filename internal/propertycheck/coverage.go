@@ -70,7 +70,7 @@ func (c *coverage) add(r *results.Record) {
 // idle returns a line for each property that has neither a case nor an exemption, and then the remedy.
 func (c *coverage) idle(s suite, exemptions []exemption) (lines []string) {
 	for _, id := range s.properties {
-		if c.checkedIn[id] == "" && !isExempt(exemptions, id) {
+		if c.checkedIn[id] == "" && !isExempt(exemptions, id) && !slices.Contains(s.waived, id) {
 			lines = append(lines, id+": no case in "+plural.Count(c.records, "record")+c.skips(id))
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/internal/priority"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -45,6 +46,7 @@ type suite struct {
 	scenarios  []string // the built-in scenarios whose records count
 	ignored    []string // those whose records do not
 	exemptions []byte   // the text of exemptionsFile
+	waived     []string // the rules that the build waives; they need no case, for their mechanism may be gone
 
 	table     []priority.Entry // the order of the scenarios in ci
 	tableFile string           // where -update writes it
@@ -54,6 +56,9 @@ func builtIn() suite {
 	s := suite{exemptions: committedExemptions, table: priority.BuiltIn(), tableFile: priority.File}
 	for _, p := range checkers.Properties() {
 		s.properties = append(s.properties, p.ID)
+		if conformance.WhyWaived(p.ID) != "" {
+			s.waived = append(s.waived, p.ID)
+		}
 	}
 	for _, scenario := range scenarios.All() {
 		if scenarios.RuledOut(scenario.Name) == "" {
@@ -102,7 +107,11 @@ func run(args []string, s suite, stdout, stderr io.Writer) int {
 	for _, e := range exemptions {
 		fmt.Fprintf(stdout, "%s: exempt: %s\n", e.Property, e.Why)
 	}
+	for _, id := range s.waived {
+		fmt.Fprintf(stdout, "%s: waived in %s\n", id, conformance.WaiversFile)
+	}
+	checked := slices.DeleteFunc(slices.Clone(s.properties), func(id string) bool { return seen.checkedIn[id] == "" })
 	fmt.Fprintf(stdout, "%d of %d properties had a case in %s\n",
-		len(s.properties)-len(exemptions), len(s.properties), plural.Count(seen.records, "record"))
+		len(checked), len(s.properties), plural.Count(seen.records, "record"))
 	return 0
 }

@@ -57,6 +57,7 @@ func TestVerdict(t *testing.T) {
 	writeRecord(t, folder, "needs-model", results.Property{ID: "demo/model", Checked: 1})
 	for _, c := range []struct {
 		name, property, scenario, exemptions string // the first two are in the suite, besides those above
+		waived                               string
 		code                                 int
 		want                                 string
 	}{
@@ -69,6 +70,8 @@ func TestVerdict(t *testing.T) {
 			name: "exempt", property: "demo/new", exemptions: "[{property: demo/new, why: It needs a GPU.}]",
 			want: "demo/new: exempt: It needs a GPU.\n2 of 3 properties",
 		},
+		{name: "waived without a case", property: "demo/new", waived: "demo/new", want: "waivers.txt\n2 of 3 properties"},
+		{name: "waived with a case", waived: "demo/b", want: "2 of 2 properties"},
 		{name: "exempt with a case", exemptions: "[{property: demo/b, why: x}]", code: exitFail, want: "demo/b: has a case in second"},
 		{name: "exempt and undeclared", exemptions: "[{property: demo/gone, why: x}]", code: exitFail, want: "demo/gone: no checker declares it"},
 		{name: "no reason", exemptions: "[{property: demo/a}]", code: exitUsage, want: "say why"},
@@ -81,6 +84,7 @@ func TestVerdict(t *testing.T) {
 				properties: append([]string{"demo/a", "demo/b"}, strings.Fields(c.property)...),
 				scenarios:  append([]string{"first", "second"}, strings.Fields(c.scenario)...),
 				ignored:    []string{"needs-model"},
+				waived:     strings.Fields(c.waived),
 				exemptions: []byte(cmp.Or(c.exemptions, "[]")),
 			}
 			for _, name := range s.scenarios {

@@ -59,7 +59,7 @@ func (c *coverage) outdated(s suite) (lines []string) {
 		}
 	}
 	for _, id := range s.properties {
-		if c.checkedIn[id] != "" && !covered[id] {
+		if c.checkedIn[id] != "" && !covered[id] && !slices.Contains(s.waived, id) {
 			lines = append(lines, fmt.Sprintf("%s: has a case in %s, but in no scenario that ci runs first", id, c.checkedIn[id]))
 		}
 	}

@@ -18,6 +18,8 @@ type Coverage struct {
 	Cases   search.CaseTally
 	Excuses map[string]Excuse // by id
 	Reach   []search.Reach    // what only a sweep observes; the properties follow from Cases
+
+	Warnings map[string]RuleWarning // by rule
 }
 
 // Excuse counts the violations that one excuse hid.
@@ -44,10 +46,13 @@ func withoutExcuse(command, id string) string {
 
 // CoverageOfRun returns the coverage of one run, which the command repeats.
 func CoverageOfRun(rec *results.Record, command string) Coverage {
+	c := Coverage{Cases: search.CasesOf(rec), Excuses: map[string]Excuse{}}
+	for _, w := range c.Cases.Warnings() {
+		c.AddWarning(w, command)
+	}
 	if rec.Grade().Outcome != results.Pass { // the command would not show what the excuse hides
 		command = ""
 	}
-	c := Coverage{Cases: search.CasesOf(rec), Excuses: map[string]Excuse{}}
 	for _, cases := range c.Cases {
 		for id, n := range cases.Excused { // several properties may share an excuse
 			c.Excuses[id] = Excuse{ID: id, Runs: 1, Cases: c.Excuses[id].Cases + n, Command: withoutExcuse(command, id)}
@@ -61,6 +66,9 @@ func CoverageOfSweep(s *search.SweepSummary, command func(search.Recipe) string)
 	c := Coverage{Cases: s.Cases, Excuses: map[string]Excuse{}}
 	for id, use := range s.Excuses {
 		c.Excuses[id] = Excuse{ID: id, Runs: use.Runs, Cases: use.Cases, Command: withoutExcuse(command(use.Example), id)}
+	}
+	for _, w := range s.Warnings {
+		c.AddWarning(w.Warning, command(w.Example))
 	}
 	generated := slices.Contains(s.Key.Names, "drawn")
 	c.Reach = slices.DeleteFunc(slices.Clone(s.Reach), func(r search.Reach) bool {
@@ -88,6 +96,9 @@ func (c *Coverage) Add(other Coverage) {
 			sum.Command = x.Command
 		}
 		c.Excuses[id] = sum
+	}
+	for _, w := range other.Warnings {
+		c.addWarning(w)
 	}
 	for _, r := range other.Reach {
 		sum := entry(&c.Reach, r, func(known search.Reach) bool { return known.What == r.What })

@@ -156,6 +156,7 @@ func (v *pageView) Summary() string {
 	add(v.Costs.regressions(), "performance regression", "")
 	add(len(v.Groups[Older].Findings), "older finding", "")
 	add(len(v.Groups[Changed].Findings), "change", " of behaviour")
+	add(len(v.Coverage.Warnings), "conformance rule", " with warnings")
 	add(v.ChangedLines-v.LinesRun, "changed line", " that no run reached")
 	add(len(v.Untested), "changed expression", " not fully tested")
 	return strings.Join(parts, "; ") + "."

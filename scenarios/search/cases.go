@@ -14,6 +14,8 @@ type Cases struct {
 	Checked int            `json:"checked,omitempty"`
 	Skipped map[string]int `json:"skipped,omitempty"` // by reason
 	Excused map[string]int `json:"excused,omitempty"` // those of Skipped that would have failed their runs, by excuse
+
+	Warnings int `json:"warnings,omitempty"` // those of Checked that violated a conformance rule which their run does not enforce
 }
 
 // TotalSkipped returns the number of skipped cases, whatever their reason.
@@ -74,7 +76,10 @@ func CasesOf(rec *results.Record) CaseTally {
 					c.skip(s.Reason, s.Count)
 				}
 			}
-			if p.Waived == "" && !slices.Contains(rec.Expect, "fail "+v.Checker) {
+			if p.OnlyWarns {
+				c.Warnings = p.Violated
+			}
+			if p.Waived == "" && !p.OnlyWarns && !slices.Contains(rec.Expect, "fail "+v.Checker) {
 				for _, x := range p.Excused {
 					c.excuse(x.Excuse, x.Count)
 				}
@@ -95,6 +100,7 @@ func (t *CaseTally) Add(other CaseTally) {
 	for id, c := range other {
 		sum := (*t)[id]
 		sum.Checked += c.Checked
+		sum.Warnings += c.Warnings
 		for reason, n := range c.Skipped {
 			sum.skip(reason, n)
 		}

@@ -29,7 +29,7 @@ func detection(fates []Fate) (d Detection) {
 	var cpu []results.Seconds
 	bugs := 0
 	for i := range fates {
-		if fates[i].CaughtBy != harmless {
+		if fates[i].CaughtBy != harmless && fates[i].Status != Retired {
 			bugs++
 		}
 		if fates[i].Status == Killed {
@@ -153,7 +153,7 @@ func ReadDetections(path string) (d Detections, err error) {
 func (d Detections) compare(fates []Fate) (differ, missing []string) {
 	for i := range fates {
 		f := &fates[i]
-		if f.CaughtBy == harmless {
+		if f.CaughtBy == harmless || f.Status == Retired {
 			continue
 		}
 		k, found := slices.BinarySearchFunc(d.Mutants, f.Name, func(m Detected, name string) int { return strings.Compare(m.Name, name) })
@@ -184,6 +184,9 @@ func saveDetections(path string, fates []Fate, whole bool) error {
 	}
 	for i := range fates {
 		f := &fates[i]
+		if f.Status == Retired { // it keeps its entry, for the waiver may be withdrawn
+			continue
+		}
 		d.Mutants = slices.DeleteFunc(d.Mutants, func(m Detected) bool { return m.Name == f.Name })
 		if f.CaughtBy != harmless {
 			d.Mutants = append(d.Mutants, Detected{f.Name, f.Seed, f.By})

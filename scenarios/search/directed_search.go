@@ -36,7 +36,7 @@ func (d *Director) AheadPerJob() int {
 	return 4
 }
 
-// DirectedRun is a run of a directed search that has failed.
+// DirectedRun is a run of a directed search that has failed, or has a warning.
 type DirectedRun struct {
 	Number   int
 	Name     string // the run that it was made from, and how that was varied
@@ -133,6 +133,7 @@ func (d *Director) plan(t *directedTrial) error {
 	began := threadTime()
 	p, err := t.build()
 	if err == nil {
+		d.o.relaxRules(p)
 		t.subject.plan, err = p.Bytes()
 	}
 	d.mu.Lock()
@@ -158,7 +159,7 @@ func (d *Director) merge(ctx context.Context, s *schedule, t *directedTrial, o D
 	if o.Tick != nil {
 		o.Tick()
 	}
-	return outcome != results.Fail || o.Found(t.failure())
+	return outcome != results.Fail || o.Found(t.asRun())
 }
 
 // outcome grades a run as a generated one. Another seed need not show the failures that a scenario expects.
@@ -182,7 +183,7 @@ func (t *directedTrial) outcome() results.Outcome {
 	return results.Pass
 }
 
-func (t *directedTrial) failure() *DirectedRun {
+func (t *directedTrial) asRun() *DirectedRun {
 	x := t.subject
 	run := &DirectedRun{Number: t.number, Name: x.name, Scenario: x.scenario, Plan: x.plan}
 	run.SweepSeed, run.Generator, run.Recipe = x.sweep.seed, x.sweep.generator, x.recipe

@@ -34,6 +34,8 @@ type DirectedSummary struct {
 	Unreached []LineRange
 	Files     []ChangedFile // those with such lines or with changed expressions, by name
 
+	Warnings []DirectedWarning // of its search, in the order of their first runs
+
 	Differs string // the first run that differed between the probed build and this binary, if any did
 }
 
@@ -113,6 +115,7 @@ func (d *Director) count(t *directedTrial, outcome results.Outcome) {
 	if t.err != nil {
 		return
 	}
+	s.countWarnings(t)
 	s.Effort[t.source.name] += runCost(t.result.Record.Events, t.result.Record.Nodes)
 	if len(t.result.Reached) > 0 {
 		s.Reaching++

@@ -20,6 +20,7 @@ const (
 	Wrong    Status = "wrong"    // the predicted checker passed but another failed, or one failed that must be silent
 	Stale    Status = "stale"    // it no longer applies to the source
 	Undone   Status = "undone"   // its runs could not be completed
+	Retired  Status = "retired"  // the build waives the conformance rule that catches it
 
 	green      Status = "green" // a harmless edit passed all its runs
 	falseAlarm Status = "alarm" // a harmless edit did not pass a run
@@ -143,7 +144,7 @@ func (r *Report) Count(s Status) (n int) {
 	return n
 }
 
-// ExitCode returns 0 if the baseline passed and every mutant was killed or, if harmless, stayed green; 2 if testing was
+// ExitCode returns 0 if the baseline passed and every mutant was killed, retired or, if harmless, stayed green; 2 if testing was
 // interrupted or there was no mutant to run, and 1 otherwise.
 func (r *Report) ExitCode() int {
 	switch {
@@ -151,7 +152,7 @@ func (r *Report) ExitCode() int {
 		return 1
 	case r.Interrupted || len(r.Mutants) == 0:
 		return 2
-	case r.Count(Killed)+r.Count(green) < len(r.Mutants):
+	case r.Count(Killed)+r.Count(green)+r.Count(Retired) < len(r.Mutants):
 		return 1
 	}
 	return 0
@@ -182,6 +183,8 @@ func (r *Report) Text() string {
 		b.WriteString(strings.TrimRight(line, " ") + "\n")
 		if f.Status == falseAlarm {
 			wrap(&b, "          ", "a harmless edit must pass, but "+f.Why)
+		} else if f.Status == Retired {
+			wrap(&b, "          ", f.Why)
 		} else if f.Status != Killed && f.Status != green {
 			wrap(&b, "          ", "predicted "+cmp.Or(f.Predicted, f.CaughtBy)+"; "+f.Why)
 		} else if f.Property != "" {
@@ -193,7 +196,7 @@ func (r *Report) Text() string {
 		b.WriteString("K killed it, as predicted   x failed too   · silent, as it must be   ! must be silent and is not\n")
 	}
 	var parts []string
-	for _, s := range []Status{Killed, green, falseAlarm, Survived, Wrong, Stale, Undone} {
+	for _, s := range []Status{Killed, green, Retired, falseAlarm, Survived, Wrong, Stale, Undone} {
 		if n := r.Count(s); n > 0 || s == Killed && r.Count(green) == 0 {
 			parts = append(parts, fmt.Sprintf("%d %s", n, s))
 		}

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/filename"
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -49,6 +51,11 @@ func Mutants(dir string, opts Options) (Report, error) {
 		return Report{}, err
 	}
 	list, leftOut := withoutRuledOut(list)
+	waivers, err := conformance.Waivers()
+	if err != nil {
+		return Report{}, err
+	}
+	list, retired := withoutRetired(list, waivers)
 	if opts.Context == nil {
 		opts.Context = context.Background()
 	}
@@ -85,6 +92,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 			return r, err
 		}
 	}
+	r.Mutants = append(r.Mutants, retired...)
 	if len(r.Red) > 0 {
 		r.Mutants = nil // a run that fails anyway kills nothing
 	}
@@ -99,7 +107,7 @@ func Mutants(dir string, opts Options) (Report, error) {
 		r.Against, r.Missing = kept.compare(r.Mutants)
 	}
 	if opts.Keep != "" && r.ExitCode() == 0 {
-		return r, saveDetections(opts.Keep, r.Mutants, len(opts.Only)+len(opts.In) == 0 && opts.Share == "" && len(leftOut) == 0)
+		return r, saveDetections(opts.Keep, r.Mutants, len(opts.Only)+len(opts.In) == 0 && opts.Share == "" && len(leftOut)+r.Count(Retired) == 0)
 	}
 	return r, nil
 }
@@ -170,9 +178,13 @@ func withoutRuledOut(list []Mutant) (rest []Mutant, leftOut []string) {
 	return rest, leftOut
 }
 
+func (m *Mutant) untestedFate() Fate {
+	return Fate{Name: m.Name, About: m.About, File: m.File, Scenario: m.Scenario, CaughtBy: m.CaughtBy, Predicted: m.Property, Silent: m.Silent}
+}
+
 // testMutant builds a mutant and runs its seeds until it is caught.
 func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
-	f = Fate{Name: m.Name, About: m.About, File: m.File, Scenario: m.Scenario, CaughtBy: m.CaughtBy, Predicted: m.Property, Silent: m.Silent}
+	f = m.untestedFate()
 	started := time.Now()
 	defer func() { f.Took = results.Seconds(time.Since(started).Round(time.Millisecond)) }()
 	binary := filepath.Join(w.temp, m.Name)
@@ -185,6 +197,7 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 			return f
 		}
 	}
+	whyRetired := ""
 	for seed := 1; seed <= m.seeds() && (f.Status == "" || f.Status == Survived || f.Status == green); seed++ {
 		r := w.run(binary, m.line(seed))
 		if w.ctx.Err() != nil {
@@ -196,6 +209,11 @@ func (w *mutantBuilder) testMutant(m *Mutant) (f Fate) {
 		if f.Status, f.By, f.Why = verdict(m, r.record, r.output); f.Status == Killed {
 			f.Property = catchingProperty(m, r.record)
 		}
+		whyRetired = cmp.Or(whyRetired, m.whyRetiredIn(r.record))
+	}
+	isUncaught := f.Status == Survived || f.Status == Wrong && !slices.Contains(f.By, m.CaughtBy)
+	if isUncaught && whyRetired != "" {
+		f.Status, f.Why = Retired, whyRetired
 	}
 	if f.Status != Killed {
 		return f

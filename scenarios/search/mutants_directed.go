@@ -129,7 +129,7 @@ func (w *mutantBuilder) buildWithChild(variants []functionVariant) error {
 
 // directorFor returns a director whose children have this builder's mutant and limits.
 func (w *mutantBuilder) directorFor(c *change.Change, g GeneratedOptions) *Director {
-	swarm := Swarm{Seed: g.Seed, Generator: cmp.Or(g.Generator, NewestGenerator)}
+	swarm := Swarm{Seed: g.Seed, Generator: cmp.Or(g.Generator, NewestGenerator), Set: enforceAll()}
 	d := newDirector(DirectedOptions{Swarm: swarm, Since: "the unmutated node", Corpus: g.Corpus, Jobs: 1}, c)
 	d.children.Binary = w.switchedChild()
 	d.children.Command = func(binary string) *exec.Cmd { return w.command(w.ctx, w.root, binary) }

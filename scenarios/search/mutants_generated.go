@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/filename"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -57,6 +58,7 @@ type GeneratedReport struct {
 
 	CPU      results.Seconds `json:"cpu_s,omitempty"`    // the limit of each search
 	Directed []GeneratedFate `json:"directed,omitempty"` // the results of directed search, in the order of Mutants
+	Retired  []GeneratedFate `json:"retired,omitempty"`  // mutants whose predicted rule the build waives; they are not in the score
 }
 
 // GeneratedMutants measures the generator: it ignores each mutant's scenario, and sweeps until a run fails. That run must not
@@ -71,6 +73,22 @@ func GeneratedMutants(dir string, opts Options, g GeneratedOptions) (*GeneratedR
 	if err != nil {
 		return nil, err
 	}
+	waivers, err := conformance.Waivers()
+	if err != nil {
+		return nil, err
+	}
+	list, retired := withoutRetired(list, waivers)
+	r, err := sweepMutants(list, opts, g)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range retired {
+		r.Retired = append(r.Retired, GeneratedFate{Name: f.Name, Status: Retired, Why: f.Why})
+	}
+	return r, nil
+}
+
+func sweepMutants(list []Mutant, opts Options, g GeneratedOptions) (*GeneratedReport, error) {
 	if opts.Context == nil {
 		opts.Context = context.Background()
 	}
@@ -149,7 +167,7 @@ func (w *mutantBuilder) sweepMutant(m *Mutant, unmutated string, g GeneratedOpti
 	out := filepath.Join(w.temp, m.Name+".sweep")
 	defer os.RemoveAll(out)
 	args := []string{
-		"sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--explain", "0", "--out", out,
+		"sweep", "--fail-fast", "--jobs", "1", "--repeat", "0", "--explain", "0", "--out", out, "--" + conformance.Key, conformance.All,
 		"--seed", strconv.FormatUint(g.Seed, 10), "--seeds", strconv.Itoa(g.Runs), "--generator", strconv.Itoa(g.Generator),
 	}
 	if g.CPU > 0 { // a sweep would replace a worker that has reached the limit
@@ -268,6 +286,7 @@ func (r *GeneratedReport) Text() string {
 		writeFates(&b, r.Directed)
 		fmt.Fprintf(&b, "\nsurvivors: %d of undirected sweeps, %d of directed searches\n", countFates(r.Mutants, Survived), countFates(r.Directed, Survived))
 	}
+	writeFates(&b, r.Retired)
 	fmt.Fprintf(&b, "%d of %d mutants (%.0f %%) were killed within %s; %.0f %% are required\n",
 		countFates(r.scored(), Killed), len(r.Mutants), r.Score(), limit, r.Required)
 	return b.String()

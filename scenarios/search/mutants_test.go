@@ -12,6 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -32,7 +33,7 @@ func TestMutantsApply(t *testing.T) {
 	deletions := 0
 	for i := range list {
 		m := &list[i]
-		if _, why := m.apply(root); why != "" {
+		if _, why := m.apply(root); why != "" && conformance.WhyWaived(m.Property) == "" { // a retired one may be stale
 			t.Errorf("%s: %s", m.Name, why)
 		}
 		if deletes(m) {

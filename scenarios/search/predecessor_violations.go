@@ -44,14 +44,14 @@ func (b *Predecessor) violations(ctx context.Context, p *scenarios.PlanFile) ([]
 	return r.Violated, nil
 }
 
-// temporaryPlan writes a plan into a new folder, which the caller removes.
+// temporaryPlan writes a plan for another build into a new folder, which the caller removes.
 func temporaryPlan(text []byte) (file string, err error) {
 	dir, err := os.MkdirTemp("", "lgos-before-")
 	if err != nil {
 		return "", err
 	}
 	file = filepath.Join(dir, results.PlanName)
-	err = os.WriteFile(file, text, 0o644)
+	err = os.WriteFile(file, earlier.Readable(text), 0o644)
 	if err != nil {
 		return "", errors.Join(err, os.RemoveAll(dir))
 	}

@@ -95,7 +95,8 @@ type SweepSummary struct {
 	Reach       []Reach
 	Cases       CaseTally
 	Excuses     ExcuseTally
-	Bases       []BaseTally // by index of Swarm.Bases
+	Warnings    []SweepWarning // in the order of their first runs
+	Bases       []BaseTally    // by index of Swarm.Bases
 	LeftOut     LeftOut
 	Jobs        int
 	Wall, CPU   time.Duration
@@ -142,6 +143,7 @@ func (s *SweepSummary) add(r *SweepRun) {
 	s.Events += r.Events
 	s.Cases.Add(r.Cases)
 	s.Excuses.add(r)
+	s.countWarnings(r)
 	s.count(r)
 	if r.Repeated {
 		s.Repeated++

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -60,6 +61,9 @@ func Sweep[S string | scenarios.Scenario](t *testing.T, scenario S, o SweepOptio
 	}
 	if sum.LeftOut.Runs > 0 {
 		t.Log(sum.LeftOut)
+	}
+	for _, w := range sum.Warnings {
+		t.Logf("warning: %v, such as recipe %v; with Set: {%q: %q}, the rule fails the sweep", w.Warning, w.Example, conformance.Key, w.Rule)
 	}
 	headline := fmt.Sprintf("%s: sweep of %s: %s", sum.Outcome(), plural.Count(sum.Runs, "run"), sum.TallyText())
 	if sum.Outcome() == results.Pass {

@@ -41,7 +41,7 @@ func Replay(ctx context.Context, binary string, plan []byte) (*Result, error) {
 	}
 	defer os.RemoveAll(dir)
 	file := filepath.Join(dir, results.PlanName)
-	err = os.WriteFile(file, plan, 0o644)
+	err = os.WriteFile(file, Readable(plan), 0o644)
 	if err != nil {
 		return nil, err
 	}

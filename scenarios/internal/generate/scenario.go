@@ -58,6 +58,9 @@ func (x *draft) scenario() spec.Scenario {
 		s.Nodes += g.Count
 	}
 	s.Groups[1].Count = 0 // the people take the remaining hosts
+	if x.Version >= FocusedVersion {
+		spec.WarnByDefault(&s)
+	}
 	RelaxDurability(&s)
 	for _, name := range checkerNames() {
 		if !slices.Contains(alwaysBusy(), name) {

@@ -5,13 +5,14 @@ package shrunk
 import (
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 const aboutPrefix = "Shrunk from a run that failed with "
 
 // About returns the description of a plan that was shrunk for a failure. why starts with the property or the checker.
-func About(why string) string { return aboutPrefix + why }
+func About(why string) string { return aboutPrefix + conformance.WithoutAdvice(why) }
 
 // For returns the property or checker for whose failure a plan was shrunk, or "" if it was not shrunk.
 func For(p *scenarios.PlanFile) string {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/excuses"
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
@@ -111,6 +112,7 @@ func keys(s *Scenario) []key {
 		transportSetting(&s.Network), setTransport)
 	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
 	add(excuses.Key, "excuses of checkers to turn off, as --no-excuse does; none: allow all", noExcuseSetting(s), setNoExcuse)
+	add(conformance.Key, "conformance rules that fail the run, as with --enforce: all, none or their ids", enforceSetting(s), setEnforce)
 	if len(s.Gaps) > 0 {
 		add(spanKey, "the duration with the gaps, which all grow or shrink by one factor", AfterGaps(s, s.Duration), setSpan)
 	}

@@ -50,6 +50,8 @@ type Scenario struct {
 
 	NoExcuse []string `yaml:"no_excuse,omitempty"` // excuses of checkers that are turned off, as in gone/no-quorum: the violations that they hide fail the run
 
+	Enforce []string `yaml:"enforce,omitempty"` // the conformance rules that fail the run, or all or none; the others only warn, unless they protect users; empty means all
+
 	Searchable bool `yaml:"searchable,omitempty"` // workloads lengthen each text that is too common for the checkers gone and secret to search for
 
 	NodeRange []int `yaml:"node_range,omitempty"` // for external nodes: the least and the most nodes that a sweep may choose, as in [3, 7]; empty means that it keeps their number

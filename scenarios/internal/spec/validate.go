@@ -73,7 +73,7 @@ func Validate(s *Scenario) error {
 			whole.Groups[i].Liar = nil
 		}
 	}
-	return errors.Join(append(errs, s.Embedding.check(), s.checkNoExcuse(), whole.checkGroups(), CheckBounds(&whole))...)
+	return errors.Join(append(errs, s.Embedding.check(), s.checkNoExcuse(), s.checkEnforce(), whole.checkGroups(), CheckBounds(&whole))...)
 }
 
 func (s *Scenario) checkGroups() error {

@@ -69,6 +69,7 @@ func (r *Report) Annotations() (list []Annotation) {
 		title := fmt.Sprintf("warning about %s, line %d", w.source.Scenario.Name, w.line())
 		list = append(list, Annotation{Level: "warning", Title: title, File: w.source.file(), Line: w.line(), Text: w.text})
 	}
+	list = append(list, r.warningAnnotations()...)
 	if r.Swept && r.sweepOutcome() != results.Pass {
 		list = append(list, Annotation{Level: "warning", Title: "the sweep covered too little", Text: r.SweepText()})
 	}

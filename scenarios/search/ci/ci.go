@@ -43,6 +43,7 @@ type Options struct {
 	Own       bool           // the sweep runs Scenarios instead of generated ones
 	Against   search.Against // for the scenarios and the sweep; plans run as they are
 	Known     []Known
+	Enforce   string    // if set, the conformance rules that fail the plans and the generated runs, as for --enforce
 	Today     time.Time // compared with the expiry dates of Known
 	Shard     Shard     // the part of the plans, scenarios and Runs to do
 	Strict    bool      // a warning about a scenario's steps or assertions makes its run invalid

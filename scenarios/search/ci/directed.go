@@ -40,7 +40,7 @@ func (r *runner) buildProbes() error {
 	ctx, cancel := within(r.ctx, share)
 	defer cancel()
 	seed := sim.Seed(r.report.sweepSeed()).Stream("ci/directed").Uint64()>>12 + 1
-	swarm := search.Swarm{Seed: seed, Nodes: r.Nodes, Generator: search.NewestGenerator, Against: r.Against}
+	swarm := search.Swarm{Seed: seed, Nodes: r.Nodes, Generator: search.NewestGenerator, Against: r.Against, Set: r.enforceSetting()}
 	d, err := search.NewDirector(ctx, search.DirectedOptions{Swarm: swarm, Since: r.Since, Corpus: r.Corpus, Jobs: r.Jobs, Say: r.say})
 	explain := r.notDirected
 	if r.Since == "" {
@@ -125,6 +125,7 @@ func (r *runner) directed() error {
 		r.say(unsaved.Error())
 	}
 	r.started += r.director.Summary().Runs
+	r.addDirectedWarnings()
 	return err
 }
 

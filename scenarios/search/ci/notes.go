@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strconv"
 
+	"github.com/lifegraph-os/lgos-sim/internal/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -24,6 +25,9 @@ func (r *Report) allNotes() (list []note) {
 
 // notes returns what was left out or had nothing to do, and the warnings.
 func (r *Report) notes() (list []note) {
+	for _, text := range triage.WaiverNotes() {
+		list = append(list, note{"waived", text})
+	}
 	for _, text := range omittedTexts(r.Omitted) {
 		list = append(list, note{"skipped", text})
 	}

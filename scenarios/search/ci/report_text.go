@@ -42,6 +42,7 @@ func (r *Report) Text() string {
 		f := &r.Known[i]
 		b.WriteString(results.Row("known   ", fmt.Sprintf("%s:%d: %s in %s: %s", f.Known.File, f.Known.Line, f.Known.subject(), f.Known.Scenario, f)))
 	}
+	b.WriteString(r.coverage.WarningsText())
 	for _, n := range r.notes() {
 		b.WriteString(results.Row(fmt.Sprintf("%-8s", n.label), n.text))
 	}

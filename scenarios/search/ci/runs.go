@@ -79,10 +79,16 @@ func (r *runner) plans() error {
 		if files[i], err = scenarios.ReadPlan(p.File, p.Text); err != nil {
 			return err
 		}
-		runs[i] = Trial{Name: filepath.Base(p.File), Scenario: planName(p.File), Seed: files[i].Settings.Seed, File: p.File, Line: replayCommand(p.File), plan: p.Text}
+		command := r.chooseRules(p, files[i])
+		runs[i] = Trial{Name: filepath.Base(p.File), Scenario: planName(p.File), Seed: files[i].Settings.Seed, File: p.File, Line: command, plan: p.Text}
 	}
 	err := r.runAll(runs, inOrder(len(runs)), func(i int) error { return r.runOne(&runs[i], r.planRunner(runs[i].Scenario, files[i])) })
 	r.report.Plans = runs
+	for i := range runs {
+		if err == nil && runs[i].Outcome != results.Pass { // its finding must be shrunk and replayed under the same rules
+			runs[i].plan, err = files[i].Bytes()
+		}
+	}
 	r.noteUnfinished(runs)
 	if err != nil {
 		return err

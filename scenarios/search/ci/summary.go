@@ -27,6 +27,7 @@ func (r *Report) Markdown() string {
 		r.writeTotals(&b)
 	}
 	r.writeNotPassed(&b)
+	r.writeWarnings(&b)
 	r.writeUnreached(&b)
 	r.writeUntested(&b)
 	r.performance.markdown(&b)

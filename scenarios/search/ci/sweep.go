@@ -114,6 +114,7 @@ func (r *runner) swarm() (search.Swarm, error) {
 	if !r.Own {
 		w.Nodes = r.Nodes
 		w.Generator = search.NewestGenerator
+		w.Set = r.enforceSetting()
 		return w, nil
 	}
 	w.MaxNodes = r.report.Nodes

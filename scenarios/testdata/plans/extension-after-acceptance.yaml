@@ -7,6 +7,7 @@ device: cpu
 scenario:
   name: extension-after-acceptance
   about: A worker applies the acceptance of a task, and then a concurrent extension that selects it.
+  enforce: [compute/no-work-after-acceptance]
   nodes: 5
   duration: 22s
   sample: 3.666666666s

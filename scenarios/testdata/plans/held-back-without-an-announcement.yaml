@@ -10,6 +10,7 @@ set:
 scenario:
   name: generated
   about: "Shrunk from a run that failed with conservation/tree-cost: operation 55ee742a3a5a from host 4 did not cross each link of the spanning tree exactly once (want 4 hosts reached with 3 payloads, got 3 hosts reached with 2 payloads) [conformance: the node departs from today's protocol, which alone does not mean lost data] (and 9 more)"
+  enforce: [none]
   nodes: 8
   duration: 3m40s
   sample: 55s

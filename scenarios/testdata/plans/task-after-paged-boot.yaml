@@ -6,6 +6,7 @@ device: cpu
 scenario:
   name: full-disk
   about: "Shrunk from a run that failed with compute/prompt-start: host 32 started task ffe0a1072118 late, in a step in which it neither arrived nor became able to run [conformance: the node departs from today's protocol, which alone does not mean lost data]"
+  enforce: [none]
   nodes: 60
   duration: 30s
   sample: 5s

@@ -7,6 +7,7 @@ device: cpu
 scenario:
   name: generated
   about: "Shrunk from a run that failed with overlay/active-views-fill: the active views of 14 hosts in space 3ea330b3af22 settled with too few neighbours (want at least 154 of 168 slots filled, got 150) [conformance: the node departs from today's protocol, which alone does not mean lost data]"
+  enforce: [overlay/active-views-fill]
   nodes: 14
   duration: 5m21.932s
   sample: 4s

@@ -7,6 +7,7 @@ device: ""
 scenario:
   name: generated
   about: A randomly generated scenario.
+  enforce: [overlay/active-views-fill]
   nodes: 9
   duration: 20s
   sample: 5s

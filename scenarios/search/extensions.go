@@ -14,6 +14,7 @@ func (w *Swarm) extendGenerated(s scenarios.Scenario, n int) scenarios.Scenario 
 	names := slices.Sorted(maps.Keys(w.Extensions.Strategies))
 	if len(names) > 0 && spec.UsesBroadcast(&s) {
 		s.Node.Strategy = names[w.streamFor("strategy", n).IntN(len(names))]
+		spec.EmulateBuilds(&s) // a compiled release cannot run the user's code
 	}
 	return spec.Extend(s, w.Extensions)
 }

@@ -42,6 +42,19 @@ func leastRelease(build string) uint8 {
 	return wire.V3
 }
 
+// EmulateBuilds replaces each compiled build of a scenario by this build's node at the same release.
+func EmulateBuilds(s *Scenario) {
+	for i := range s.Groups {
+		g := &s.Groups[i]
+		if g.Build != "" {
+			g.Kernel, g.Build = leastRelease(g.Build), ""
+		}
+		for k, build := range g.Later {
+			g.Later[k] = strconv.Itoa(int(leastRelease(build)))
+		}
+	}
+}
+
 // OldestRelease returns the oldest release among a group's builds.
 func OldestRelease(s *Scenario, g Group) uint8 { return slices.Min(releasesOf(s, g)) }
 

@@ -24,10 +24,7 @@ func (q *Quorums) enqueue(p *pendingWrite) bool {
 // while the space has its limit of rounds are batched into the next.
 func (q *Quorums) write(s *space, now time.Duration) {
 	for len(s.unsent) > 0 && s.unsent[0].entry.Strict() && q.host.Limits.Allows(limits.QuorumWritesLimit, s.writes+1) {
-		n, most := 0, min(q.host.Uplink.FrameBytes(now), batchBytes)
-		if q.host.Uplink.HasBeenSlow(now) { // the rounds that wait for the lead's followers must not leave the link idle
-			most = min(2*most, batchBytes)
-		}
+		n, most := 0, q.roundBytes(now)
 		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= most && s.unsent[n].entry.Strict(); n++ {
 			size += len(s.unsent[n].entry.Op.Bytes)
 		}
@@ -36,6 +33,16 @@ func (q *Quorums) write(s *space, now time.Duration) {
 		s.writes++
 		q.begin(q.writeRound(s, batch, now), now)
 	}
+}
+
+// roundBytes returns the size of a round's batch. The rounds of a space must together keep the link busy, so where fewer than usual
+// are allowed, each carries more.
+func (q *Quorums) roundBytes(now time.Duration) int {
+	bytes := q.host.Uplink.FrameBytes(now)
+	if q.host.Uplink.HasBeenSlow(now) { // some rounds only wait for the lead's followers
+		bytes *= 2
+	}
+	return min(bytes*limits.QuorumWrites/q.host.Limits.Of(limits.QuorumWritesLimit), batchBytes)
 }
 
 // writeRound returns the round that writes a batch. If it fails, the rest of the batch is queued again.

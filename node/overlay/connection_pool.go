@@ -183,13 +183,10 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 	for i := len(o.links) - 1; i >= 0; i-- {
 		switch l := o.links[i]; {
 		case !l.up:
-		case l.Version == 0 && o.now >= l.since+helloTimeout, l.probedAt > 0 && o.now >= l.probedAt+probeTimeout:
+		case l.Version == 0 && o.now >= l.since+helloTimeout, l.probedAt > 0 && o.now >= l.probedAt+probeTimeout+l.probeLead:
 			o.closeLink(l, true, out)
 		case len(l.active) > 0:
-			if l.probedAt == 0 && o.now >= l.lastHeard+o.cfg.Membership.Cycle/2 {
-				l.probedAt = o.now
-				o.sendProbe(l, out)
-			}
+			o.probeIfQuiet(l, out)
 		case (l.dialed && l.idle(o.now) >= idleTimeoutOutbound || l.idle(o.now) >= idleTimeoutInbound) && !o.needed(l):
 			o.closeLink(l, false, out)
 		}
@@ -198,6 +195,19 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 		o.linkTo(p, out)
 	}
 	o.dialAnchors(out)
+}
+
+// probeIfQuiet probes a neighbour that has been quiet for half a cycle. A distant one, whose answer would miss probeTimeout, is probed
+// earlier and awaited that much longer. So a wrong estimate of the round trip costs a few probes, but never delays noticing a crash.
+func (o *Overlay) probeIfQuiet(l *Link, out *step.Effects) {
+	const margin = time.Second
+	quiet := o.cfg.Membership.Cycle / 2
+	lead := min(max(l.roundTrip()+margin-probeTimeout, 0), quiet)
+	if l.probedAt != 0 || o.now < l.lastHeard+quiet-lead {
+		return
+	}
+	l.probedAt, l.probeLead = o.now, lead
+	o.sendProbe(l, out)
 }
 
 // closeLink closes a link and notifies the views. silent means that the peer stopped responding.

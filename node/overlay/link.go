@@ -42,11 +42,21 @@ type Link struct {
 	bridged             []op.SpaceID  // spaces in which it is a bridge
 	lastHeard, lastUsed time.Duration // last packet; last use by either end (undecodable bytes are no use)
 	probedAt            time.Duration // when the peer was sent a liveness probe; 0 once it is heard from
+	probeLead           time.Duration // by which that probe was early; see probeIfQuiet
+	helloDelay          time.Duration // from coming up until the peer's Hello
 	*budget                           // nil until it is up
 }
 
 // idle returns how long neither end has used the link.
 func (l *Link) idle(now time.Duration) time.Duration { return now - max(l.since, l.lastUsed) }
+
+// roundTrip estimates the link's round trip. The end that has requested nothing yet knows only how long it waited for the Hello.
+func (l *Link) roundTrip() time.Duration {
+	if l.paths.up != nil && l.paths.up.LeastDelay() > 0 {
+		return l.paths.up.LeastDelay()
+	}
+	return l.helloDelay
+}
 
 // evictionScore ranks links for eviction. A link that has delivered only a Hello ages faster; otherwise connection
 // squatters would push out the peers that use this node as an anchor.

@@ -279,6 +279,7 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 		l.Shared = o.cfg.Spaces // most links share one slice, which every packet reads
 	}
 	l.Version, l.expectedSpaces = v, l.Shared
+	l.helloDelay = o.now - l.since
 	o.backoff = backoffMin
 	l.duplicate = slices.ContainsFunc(o.links, func(k *Link) bool { return k != l && k.Peer == l.Peer && k.Version != 0 && !k.duplicate })
 	n := out.Note(step.NoteVersion)

@@ -80,10 +80,21 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 		p.Skip("hosts with only Byzantine anchors")
 	default:
 		p.Check()
-		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size),
+		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size).Known(o.probeDefect(inside, outside)),
 			"no path through honest hosts led from host %d to host %d in space %s after %v without faults",
 			outside, inside, decode.ShortID(space), o.repairTime())
 	}
+}
+
+// probeDefect returns the known defect by which one of two distant hosts gives up on the other's answer to a probe, or nil.
+func (o *Overlay) probeDefect(a, b sim.HostID) *truth.KnownGap {
+	for _, release := range slices.Concat(truth.ReleasesOf(o.truth.Host(a)), truth.ReleasesOf(o.truth.Host(b))) {
+		gap := truth.GapOf(release, truth.DropsDistantPeers)
+		if gap != nil && o.truth.Net.Between != nil && 2*o.truth.Net.Between(a, b) > o.truth.Views.Answer {
+			return gap
+		}
+	}
+	return nil
 }
 
 // checkPassiveViewSizes checks the limit on the passive views of a space, which no fault lifts. It returns a bound on the sum of their sizes.

@@ -6,9 +6,18 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 const (
 	RepeatsQueuedRequests Gap = "repeats-queued-requests"
 	FloodsSlowLinks       Gap = "floods-slow-links"
+	DropsDistantPeers     Gap = "drops-distant-peers"
 )
 
 func linkDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: DropsDistantPeers, Build: build, FixedIn: "after " + released.V06,
+			What:       "drops a quiet neighbour to which a round trip takes over 5 s",
+			Properties: []string{"overlay/connectivity"},
+			Instead:    "The deadlines for delivery and durability still apply.",
+		})
+	}
 	for _, build := range []string{released.V03, released.V04, released.V05} {
 		rows = append(rows, KnownGap{
 			Gap: RepeatsQueuedRequests, Build: build, FixedIn: released.V06,

@@ -229,3 +229,6 @@ func (p *Path) FrameBytes(now time.Duration) int {
 
 // Delay returns how long the last answer took, or 0 if there has been none.
 func (p *Path) Delay() time.Duration { return p.lastDelay }
+
+// LeastDelay returns how long the fastest answer took, or 0 if there has been none.
+func (p *Path) LeastDelay() time.Duration { return p.leastDelay }

@@ -1,5 +1,4 @@
-# Two hosts are 3 s apart. The answer to a probe of their quiet link takes 6 s, but its timeout is 5 s whatever the round trip. So they
-# drop each other as neighbours for some seconds (overlay/connectivity).
+# Two hosts of v0.6 are 3 s apart. The answer to a probe of their quiet link takes 6 s, so they drop each other (overlay/connectivity).
 lgos-sim-plan: 1
 seed: 446498716099629
 nodes: 2
@@ -21,11 +20,13 @@ scenario:
       all: true
       role: owner
       device: laptop
+      build: v0.6
     - name: people
       count: 1
       all: true
       role: member
       device: laptop
+      build: v0.6
       index: true
   node:
     kernel: 6

@@ -21,7 +21,7 @@ import (
 // such message passes every check of its receiver but the one for that field. Of an operation it publishes an altered copy just before
 // the original. In a sealed space it cannot alter encrypted operations, or what it sends as a requester (SEC-2, SEC-3).
 type Tamperer struct {
-	Messages string `yaml:"messages,omitempty"` // which it alters: private-tasks, task-operations (public tasks, terms and evidence), receipts, or votes (also certificates); by default all
+	Messages string `yaml:"messages,omitempty"` // which it alters: private-tasks, task-operations (public tasks, terms and evidence), receipts (of peers and beacons), or votes (also certificates); by default all
 }
 
 // The values of Tamperer.Messages.
@@ -72,6 +72,10 @@ func (s *Tamperer) Generate(r *needs.Run) {
 		r.Exclude(needs.Sealed)
 		lendAttackers(r, "compute")
 	case ofReceipts:
+		if r.OneIn("of a peer", 2) {
+			r.Exclude(needs.Beacons) // peers send receipts only in a space without beacons
+			break
+		}
 		r.Require(needs.Beacons)
 		r.Attackers.Seat = needs.Beacon
 	case ofVotes:
@@ -136,6 +140,10 @@ func (t *tamperer) alterFrame(l *wrapper, send *step.Send) (messages string, fra
 		if t.picks(l, ofReceipts) {
 			return ofReceipts, t.alterReceipt(send.Bytes[0], f)
 		}
+	case *wire.Answer:
+		if t.picks(l, ofReceipts) {
+			return ofReceipts, t.alterAnswer(send.Bytes[0], f)
+		}
 	case *wire.Direct:
 		if status := votesIn(f); status != nil && t.picks(l, ofVotes) {
 			return ofVotes, t.alterVotes(f.Space, status)
@@ -182,6 +190,21 @@ func (t *tamperer) alterReceipt(protocol uint8, f *wire.Receipt) []byte {
 		return nil
 	}
 	return wire.Append(nil, protocol, &wire.Receipt{Space: altered.Space, IDs: wire.IDsOf(altered.IDs...)})
+}
+
+// alterAnswer is alterReceipt for a beacon's list of what it has stored.
+func (t *tamperer) alterAnswer(protocol uint8, f *wire.Answer) []byte {
+	type answer struct {
+		Number  uint64
+		Epoch   [16]byte
+		Partial bool
+		IDs     [][32]byte
+	}
+	altered, ok := alterInto(t.editor, "answer", &answer{f.Number, f.Epoch, f.Partial, slices.Collect(f.IDs.All())})
+	if !ok {
+		return nil
+	}
+	return wire.Append(nil, protocol, &wire.Answer{Number: altered.Number, Epoch: altered.Epoch, Partial: altered.Partial, IDs: wire.IDsOf(altered.IDs...)})
 }
 
 // alterVotes alters the checkpoint that the voter proposes or is locked on, or else another field of its status.

@@ -15,6 +15,9 @@ func hostileFailures() map[string]agent.Failure {
 	}
 }
 
+// longestAttack is the number of runs in which every hostile agent tries all of its calls.
+const longestAttack = 8
+
 // attack returns the arguments of a hostile agent, which makes them its host call. Successive runs of an agent try the
 // calls of its list in turn. The last of each list is harmless for a user with the rights. If the workload has
 // arguments of its own, they are the call.

@@ -316,6 +316,11 @@ func (a *Agents) Generate(r *needs.Run) {
 		a.Verify = needs.Pick(r, "strategy", "quorum", "adaptive", "validator")
 		a.Workers = r.Hosts(needs.Workers)
 		a.Validators = validators(r)
+	case 2:
+		if r.Version >= 6 && r.OneIn("hostile calls", 2) {
+			a.Agents = []string{hostilePrefix + needs.Pick(r, "caller", "query", "propose", "infer")}
+			a.Operations, a.Fuel = longestAttack, 10_000_000
+		}
 	}
 }
 

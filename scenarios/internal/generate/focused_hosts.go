@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
@@ -30,6 +32,7 @@ func (x *focusedDraft) fitHosts(s *spec.Scenario) bool {
 	hosts := needs.Pick(x, "hosts", x.hostCounts...)
 	x.addPeople(s, max(x.People-1, hosts-hostsOf(s)))
 	s.Nodes = hostsOf(s)
+	x.sometimesLinkDevice(s)
 	if x.honestReplicas(s) < 3 { // a write could never get two receipts
 		s.Node.Receipts = 1
 	}
@@ -105,6 +108,22 @@ func (x *focusedDraft) addPeople(s *spec.Scenario, n int) {
 	for _, w := range s.Work {
 		replaceGroup(reflect.ValueOf(w.Spec).Elem(), needs.People, names...)
 	}
+}
+
+// sometimesLinkDevice makes one of the people a further device of another, since every application must treat the two as one user.
+// The other workloads give work only to hosts with a role.
+func (x *focusedDraft) sometimesLinkDevice(s *spec.Scenario) {
+	const device = needs.People + "-2"
+	hasDevice := slices.ContainsFunc(s.Groups, func(g spec.Group) bool { return g.Name == device })
+	canLink := hasDevice && len(x.work) == 0 && !x.hasOldHosts() && groupNamed(s, needs.People).Role == "member"
+	if !canLink || !x.OneIn("linked device", 4) {
+		return
+	}
+	groupNamed(s, device).Role = ""
+	anyReply := []string{"any"}
+	s.Steps = append(s.Steps,
+		script.Step{At: time.Second, By: needs.People, Do: "delegate", With: map[string]any{"who": device, "role": "member", "device": true}, Reply: anyReply},
+		script.Step{At: 2 * time.Second, By: device, Do: "accept_link", With: map[string]any{"user": needs.People}, Reply: anyReply})
 }
 
 // replaceGroup replaces a group by others in each list of a spec that has it.

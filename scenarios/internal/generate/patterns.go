@@ -94,9 +94,13 @@ func (g *stage) cutLength() time.Duration {
 
 func (g *stage) addFault(f fault.Spec) { g.s.Faults = append(g.s.Faults, spec.Fault{Spec: f}) }
 
-// act has each user of some groups make a few moves within a period.
+// act has each user of some groups make a few moves within a period. Sometimes they come in a burst, so that a node gets a request
+// while it still saves the one before.
 func (g *stage) act(groups []string, when fault.When) {
 	moves := g.Int("moves", 1, max(2, 8/len(groups)))
+	if g.OneIn("burst", 4) {
+		moves, when = max(moves, 2), g.instantIn(when)
+	}
 	g.focus.Phases = append(g.focus.Phases, workload.Phase{Groups: groups, Begin: when.Begin, End: when.End, Moves: moves})
 }
 

@@ -101,7 +101,7 @@ func themes() []theme {
 
 		// Catching up, and rollouts.
 		{name: "catch-up", add: (*focusedDraft).catchUp, work: words("broadcasts history"), faults: words(linkFaults + " " + tabFaults),
-			strategies: words("withholder hoarder boaster shuffler flooder censor sleeper squatter")},
+			strategies: words("withholder hoarder boaster shuffler flooder censor sleeper squatter tamperer"), messages: "receipts"},
 		{name: "connections", add: (*focusedDraft).connections, faults: words("nat-rebinding offline " + linkFaults + " " + tabFaults),
 			strategies: words("sybil eclipser interceptor divider downgrader fragmenter")},
 		{name: "rollout", add: (*focusedDraft).rollout, faults: words("bad-hosting bad-hosting full-disk bad-disk torn-step"), strategies: words("poisoner")},
@@ -181,6 +181,7 @@ func (x *focusedDraft) changeRights(written string) {
 	x.adminOneIn = 2
 	x.sometimes(needs.Delegation, 3)
 	x.sometimes(needs.Beacons, 5)
+	x.sometimes(needs.Quota, 6)
 	if !x.OneIn("no outsider", 3) {
 		x.Add(needs.Group{Name: "outsider", Count: 1, Parts: []needs.Part{needs.Writers}})
 	}
@@ -235,13 +236,17 @@ func (x *focusedDraft) trash() {
 func (x *focusedDraft) agents() {
 	x.workOn("messages")
 	x.addWork("agents")
-	x.work[len(x.work)-1].(*workload.Agents).Operations = x.Int("runs", 1, 2)
+	agents := x.work[len(x.work)-1].(*workload.Agents)
+	if len(agents.Agents) == 0 { // the hostile ones are cheap, and need their runs
+		agents.Operations = x.Int("runs", 1, 2)
+	}
 }
 
 func (x *focusedDraft) files() {
 	inApplication(needs.Pick(x, "subject", "files", "files", "files", "files", "files", "ingestion"))(x)
 	x.sometimes(needs.Beacons, 3)
 	x.sometimes(needs.Bandwidth, 3)
+	x.sometimesLoseDisksInTurn()
 }
 
 // addTasks adds the workload of private tasks, after those that a strategy has required.
@@ -333,6 +338,7 @@ func (x *focusedDraft) disk() {
 		groupNamed(s, needs.People).Index = x.OneIn("index", 2)
 		x.restart(s, needs.People, x.Time("restart", s.Duration/3, s.Duration*2/3), x.Int("restarts", 1, 3))
 	})
+	x.sometimesLoseDisksInTurn()
 }
 
 // beacons has users write to a space on beacons, and read it from a quorum or from outside, or while it moves.
@@ -340,7 +346,9 @@ func (x *focusedDraft) beacons() {
 	x.Require(needs.Beacons)
 	onAnyValue(x)
 	switch use := needs.Pick(x, "use", "quorum", "quorum", "move", "across", "across", "spares", "backlog", ""); {
-	case x.strategy != nil || use == "":
+	case x.strategy != nil:
+	case use == "":
+		x.sometimesLoseDisksInTurn()
 	case use == "backlog":
 		x.addPhones()
 	case use == "spares":

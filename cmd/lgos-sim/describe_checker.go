@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/excuses"
 	"github.com/lifegraph-os/lgos-sim/internal/reference"
 	"github.com/lifegraph-os/lgos-sim/internal/suggest"
@@ -117,6 +118,9 @@ func (p *printer) property(id string) (found bool) {
 		fmt.Fprintf(p, "%s %s (%s)\n", propertyTopic, x.ID, x.Class)
 		p.row("  ", x.Statement)
 		p.row("  ", classMeanings[x.Class])
+		if x.Class == sim.Conformance {
+			p.row("  ", consequenceOfRule(x.ID, conformance.WhyWaived(x.ID)))
+		}
 		files := reference.FilesOf(x.ID)
 		p.exceptions(x, files)
 		fmt.Fprintln(p, "\n  Decided in:")
@@ -126,6 +130,18 @@ func (p *printer) property(id string) (found bool) {
 		found = true
 	}
 	return found
+}
+
+// consequenceOfRule says which runs the violation of a conformance rule fails. whyWaived is the reason of the build's waiver, or "".
+func consequenceOfRule(id, whyWaived string) string {
+	switch {
+	case whyWaived != "":
+		return "This build waives it in " + conformance.WaiversFile + ": " + whyWaived
+	case conformance.ProtectsUsers(id):
+		return "It protects users too, so a violation fails every run unless it is waived."
+	}
+	return "A violation is only a warning in generated runs from generator 6 on, in the repository's regression plans, and where " +
+		"a scenario's key enforce leaves it out. It fails other runs, and those with --enforce " + id + "."
 }
 
 // oracleFolder holds the applications' oracles, which skip before they decide although their checker does not.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/reference"
 )
 
@@ -76,4 +77,16 @@ func TestDescribeSuggestsAProperty(t *testing.T) {
 			t.Errorf("describe %s: exit %d, want %q in: %s", args, code, want, stderr)
 		}
 	}
+}
+
+func TestDescribeSaysWhetherARuleOnlyWarns(t *testing.T) {
+	if text := must(t, "describe", "durability/no-loss"); strings.Contains(text, "warning") {
+		t.Errorf("a promise is said to warn:\n%s", text)
+	}
+	const rule, protective = "durability/write-retry", "durability/separate-retry"
+	shown := strings.Join(strings.Fields(must(t, "describe", rule)), " ")
+	wantAll(t, shown, consequenceOfRule(rule, conformance.WhyWaived(rule))) // the build may waive it
+	wantAll(t, consequenceOfRule(rule, ""), "only a warning in generated runs", "--enforce "+rule)
+	wantAll(t, consequenceOfRule(protective, ""), "fails every run")
+	wantAll(t, consequenceOfRule(protective, "retries are merged"), "waives it in internal/conformance/waivers.txt: retries are merged")
 }

@@ -7,4 +7,4 @@ replace: |-
 scenario: partition-heal
 nodes: 24
 caught_by: reconciliation
-silent: []
+silent: [convergence, delivery, durability]

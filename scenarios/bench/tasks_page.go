@@ -29,8 +29,32 @@ func (t TasksTable) sheet() sheet.Sheet {
 	return s
 }
 
-// formulaIsBound reports whether Formula is an upper bound, and no prediction.
-func (r TasksRow) formulaIsBound() bool { return !strings.HasPrefix(r.Strategy, "quorum") }
+// formulaKind says what a row's Formula claims about its measured share.
+type formulaKind int
+
+const (
+	prediction formulaKind = iota
+	upperBound             // on the expected share
+	guide                  // a bound that was derived for another strategy, and does not hold for this one
+)
+
+func (r TasksRow) formulaKind() formulaKind {
+	switch {
+	case strings.HasPrefix(r.Strategy, "quorum"):
+		return prediction
+	case r.Strategy == "adaptive" || r.Strategy == "validator":
+		return guide
+	}
+	return upperBound
+}
+
+// exceedsBound reports whether the whole interval of the measured share lies above an upper bound.
+func (r TasksRow) exceedsBound() bool {
+	return r.Formula != nil && r.formulaKind() == upperBound && r.Standing.Low > *r.Formula
+}
+
+// guideNote explains a formula that is a guide.
+const guideNote = "A guide is the bound of spot-check, which another strategy may exceed."
 
 // cheatingSection draws rows that have the same cheating rate.
 func cheatingSection(rows []TasksRow, strategies *styles) sheet.Section {
@@ -38,6 +62,7 @@ func cheatingSection(rows []TasksRow, strategies *styles) sheet.Section {
 	accepted := sheet.Rows{X: ofTasks}
 	standing := sheet.Rows{X: ofTasks, RuleName: "predicted", BandName: "within the upper bound"}
 	redundancy := sheet.Rows{X: sheet.Axis{Label: "executions per task"}}
+	hasGuide := false
 	for _, r := range rows {
 		row := func(e sheet.Estimate, unit string) sheet.Row {
 			name := fmt.Sprintf("%s, %.4g %%", r.Strategy, 100*r.Byzantine)
@@ -46,7 +71,13 @@ func cheatingSection(rows []TasksRow, strategies *styles) sheet.Section {
 		atEnd := row(r.Standing.estimate(), "share")
 		switch {
 		case r.Formula == nil:
-		case r.formulaIsBound():
+		case r.formulaKind() == guide:
+			atEnd.Text += ", guide " + percent(*r.Formula) + " %"
+			hasGuide = true
+		case r.exceedsBound():
+			atEnd.Below = r.Formula
+			atEnd.Text += ", above its bound of " + percent(*r.Formula) + " %"
+		case r.formulaKind() == upperBound:
 			atEnd.Below = r.Formula
 			atEnd.Text += ", bound < " + percent(*r.Formula) + " %"
 		default:
@@ -58,7 +89,7 @@ func cheatingSection(rows []TasksRow, strategies *styles) sheet.Section {
 		redundancy.Rows = append(redundancy.Rows, row(sheet.Exactly(r.Redundancy), ""))
 	}
 	first := rows[0]
-	return sheet.Section{
+	section := sheet.Section{
 		Title: fmt.Sprintf("A clique cheats on %.4g %% of its jobs", 100*first.Cheat),
 		Note: fmt.Sprintf("%d workers and %s tasks in each run. A row is a strategy and the share of Byzantine workers. "+
 			"Bars are 95 %% Clopper-Pearson intervals, which treat results as independent.", first.Workers, charts.Integer(first.Tasks)),
@@ -66,6 +97,10 @@ func cheatingSection(rows []TasksRow, strategies *styles) sheet.Section {
 			{Title: "Wrong when accepted", Chart: accepted}, {Title: "Wrong at the end", Chart: standing}, {Title: "Redundancy", Chart: redundancy},
 		},
 	}
+	if hasGuide {
+		section.Note += " " + guideNote
+	}
+	return section
 }
 
 func (p Proportion) estimate() sheet.Estimate {

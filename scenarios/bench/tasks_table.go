@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"gonum.org/v1/gonum/stat/distuv"
@@ -23,7 +24,7 @@ type TasksRow struct {
 	Accepted   Proportion `json:"wrong_accepted"`    // of the tasks
 	Standing   Proportion `json:"wrong_standing"`    // of the tasks
 	Surviving  Proportion `json:"surviving"`         // of the wrong results that were returned, those that stand
-	Formula    *float64   `json:"formula,omitempty"` // for Standing: a prediction for a quorum, and otherwise a bound
+	Formula    *float64   `json:"formula,omitempty"` // for Standing: a prediction for a quorum, a guide for adaptive and validator, and otherwise a bound
 	Redundancy float64    `json:"redundancy"`
 	Runs       []TasksRun `json:"runs"`
 }
@@ -96,14 +97,11 @@ func (t TasksTable) String() string {
 			fmt.Fprintf(&b, line, "", "Byz.", "wrong when accepted", "wrong at the end", "formula", "still standing", "")
 			fmt.Fprintf(&b, line, "strategy", "%", "% of tasks", "% of tasks", "%", "% of all wrong", "redundancy")
 		}
-		formula := "-"
-		if r.Formula != nil {
-			if formula = percent(*r.Formula); r.formulaIsBound() {
-				formula = "< " + formula
-			}
-		}
-		fmt.Fprintf(&b, line, r.Strategy, fmt.Sprintf("%.4g", 100*r.Byzantine), r.Accepted, r.Standing, formula, r.Surviving, fmt.Sprintf("%.2f", r.Redundancy))
+		fmt.Fprintf(&b, line, r.Strategy, fmt.Sprintf("%.4g", 100*r.Byzantine), r.Accepted, r.Standing, r.formulaText(), r.Surviving, fmt.Sprintf("%.2f", r.Redundancy))
 		b.WriteString(r.unsettledText())
+		if r.exceedsBound() {
+			fmt.Fprintf(&b, "%-10s is above its bound\n", "")
+		}
 		if i == len(t.Rows)-1 || r.Cheat != t.Rows[i+1].Cheat {
 			b.WriteByte('\n')
 		}
@@ -112,8 +110,19 @@ func (t TasksTable) String() string {
 		b.WriteString("In parentheses: 95 % Clopper-Pearson intervals. They treat results as independent, but one\n" +
 			"conviction undoes many, so give rare cheaters several runs. docs/lgos/compute.md has the formulas.\n")
 	}
+	if slices.ContainsFunc(t.Rows, func(r TasksRow) bool { return r.formulaKind() == guide }) {
+		b.WriteString("~ marks a guide. " + guideNote + "\n")
+	}
 	b.WriteString(overheadText(t.Overhead))
 	return b.String()
+}
+
+// formulaText returns the formula's value, after a sign for its kind.
+func (r TasksRow) formulaText() string {
+	if r.Formula == nil {
+		return "-"
+	}
+	return map[formulaKind]string{upperBound: "< ", guide: "~ "}[r.formulaKind()] + percent(*r.Formula)
 }
 
 // unsettledText returns a line about the tasks that the row's shares leave out, or "" if there are none.

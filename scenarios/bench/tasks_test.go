@@ -55,3 +55,21 @@ func TestTasks(t *testing.T) {
 		t.Errorf("the plot has no legend: %v", err)
 	}
 }
+
+func TestOnlyABoundIsCalledOne(t *testing.T) {
+	for strategy, want := range map[string]struct{ table, page string }{
+		"validator":  {"~ 11", "guide 11 %"},
+		"adaptive":   {"~ marks a guide", "which another strategy may exceed"},
+		"spot-check": {"is above its bound", "above its bound of 11 %"},
+	} {
+		c := TasksCase{Strategy: strategy, Byzantine: 0.3, Cheat: 1, Workers: 20, Tasks: 150}
+		table := TasksTable{Rows: []TasksRow{newTasksRow(c, []TasksRun{{Settled: 150, Standing: 28}}, strategyNamed(strategy).formula(c))}}
+		page, err := table.Plot("html")
+		if err != nil || !bytes.Contains(page, []byte(want.page)) || bytes.Contains(page, []byte("bound &lt;")) {
+			t.Errorf("%s: want a page that says %q, and promises no bound; error: %v", strategy, want.page, err)
+		}
+		if text := table.String(); !strings.Contains(text, want.table) {
+			t.Errorf("%s: want %q in\n%s", strategy, want.table, text)
+		}
+	}
+}

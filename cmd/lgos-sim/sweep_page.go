@@ -55,7 +55,8 @@ func (f *sweepFlags) page(s *search.SweepSummary, args []string) *triage.Page {
 	if s.Runs == 0 {
 		result = "no runs"
 	}
-	page.Phases = []triage.Phase{{Name: sweepPhase, Runs: s.Runs, Results: []string{result}}}
+	page.Phases = []triage.Phase{{Name: sweepPhase, Runs: s.Runs, ByScenario: s.ByScenario, Results: []string{result}}}
+	page.AddProgress(s)
 	page.Coverage = triage.CoverageOfSweep(s, command)
 	page.Warnings = sweepWarnings(s, command)
 	note := func(label, text string) { page.Notes = append(page.Notes, triage.Fact{Label: label, Text: text}) }
@@ -82,7 +83,23 @@ func (f *sweepFlags) page(s *search.SweepSummary, args []string) *triage.Page {
 		}
 		page.AddFinding(finding)
 	}
+	for i := range s.Violated {
+		page.AddViolation(f.pageViolation(&s.Violated[i], command))
+	}
 	return page
+}
+
+// pageViolation describes a violated property by its first run. It has a message only if that run's record is still in --out.
+func (f *sweepFlags) pageViolation(v *search.ViolatedProperty, command func(search.Recipe) string) triage.Violation {
+	x := triage.Violation{Kind: v.Kind, Scenario: v.Scenario, Runs: map[string]int{sweepPhase: v.Runs}, Command: command(v.First.Recipe)}
+	if v.First.Dir == "" {
+		return x
+	}
+	rec, err := results.Load(filepath.Join(f.out, filepath.Base(v.First.Dir)))
+	if err == nil {
+		x.Message = v.Kind.Why(rec)
+	}
+	return x
 }
 
 // sweepWarnings returns what keeps a sweep from passing, apart from its findings.

@@ -57,6 +57,8 @@ func TestPageInChromium(t *testing.T) {
 		})
 		p.Coverage.Add(CoverageOfRun(story.Record, ""))
 	}
+	p.AddViolation(Violation{Kind: search.Kind{Checker: "delivery"}, Runs: map[string]int{"sweep": 1}, Message: "it is late", Command: "a command"})
+	p.AddProgress(&search.SweepSummary{Runs: 3, Discoveries: []search.Discovery{{Runs: 1, Behaviours: 40}}})
 	if err := p.Write(dir); err != nil {
 		t.Fatal(err)
 	}

@@ -2,8 +2,6 @@ package triage
 
 import (
 	"cmp"
-	"fmt"
-	"maps"
 	"net/url"
 	"path"
 	"slices"
@@ -75,12 +73,7 @@ func (p *Page) AddFinding(f Finding) {
 	if shown.Explanation.Text == "" && other.Explanation.Text != "" {
 		shown, other = other, shown
 	}
-	runs := map[string]int{}
-	maps.Copy(runs, shown.Runs)
-	for phase, n := range other.Runs {
-		runs[phase] += n
-	}
-	shown.Runs = runs
+	shown.Runs = sumRuns(shown.Runs, other.Runs)
 	if other.Folder != "" {
 		shown.Details = append(slices.Clip(shown.Details), Fact{"Also saved in", other.Folder})
 	}
@@ -92,49 +85,6 @@ func compareFindings(a, b Finding) int {
 	severity := func(f Finding) int { return slices.Index(results.Outcomes(), f.Outcome) }
 	return cmp.Or(cmp.Compare(a.Status, b.Status), cmp.Compare(severity(b), severity(a)),
 		cmp.Compare(a.Kind.String(), b.Kind.String()), cmp.Compare(a.Scenario, b.Scenario))
-}
-
-// frequency says how many runs showed a finding.
-type frequency struct {
-	Runs, Of int // Of is 0 if it is not known
-	Phase    string
-}
-
-func newFrequency(runs, of int, phase string) frequency {
-	if runs > of { // the phase was abandoned before it had counted its runs
-		of = 0
-	}
-	return frequency{runs, of, phase}
-}
-
-func (f frequency) String() string {
-	if f.Of == 0 {
-		return count(f.Runs, "run")
-	}
-	return results.Integer(f.Runs) + " of " + count(f.Of, "run")
-}
-
-// Percent returns the length of the frequency's bar.
-func (f frequency) Percent() string { return fmt.Sprintf("%.1f", 100*float64(f.Runs)/float64(f.Of)) }
-
-// frequencies returns how often a finding occurred among all runs, and in each phase that showed it.
-func (p *Page) frequencies(f *Finding) (total frequency, byPhase []frequency) {
-	runs := 0
-	for _, n := range f.Runs {
-		runs += n
-	}
-	switch {
-	case p.Unfinished:
-		return frequency{Runs: runs}, nil
-	case f.Status == Changed:
-		return newFrequency(runs, p.Compared, ""), nil
-	}
-	for _, phase := range p.Phases {
-		if n := f.Runs[phase.Name]; n > 0 {
-			byPhase = append(byPhase, newFrequency(n, phase.Runs, phase.Name))
-		}
-	}
-	return newFrequency(runs, p.Runs(), ""), byPhase
 }
 
 // Link returns the address of a file in the finding's folder. A scenario's name may contain a colon, a # or a %.

@@ -25,6 +25,9 @@ type Page struct {
 	Findings []Finding
 	Older    string // a sentence that says what makes a finding older
 
+	Violations []Violation
+	Progress   []Progress
+
 	Costs    Costs
 	Files    []File // the node's changed files, if the runs had probes
 	Known    []Known
@@ -40,6 +43,8 @@ type Phase struct {
 	Name    string
 	Runs    int      // no run counts for two phases
 	Results []string // a sentence from each shard
+
+	ByScenario map[string]int // Runs by Finding.Scenario, as far as that is known; see search.SweepSummary.ByScenario
 }
 
 // Known is an entry in a file of known failures.
@@ -79,6 +84,7 @@ func (p *Page) Add(shard string, part *Page) {
 	for _, x := range part.Phases {
 		sum := entry(&p.Phases, Phase{Name: x.Name}, func(y Phase) bool { return y.Name == x.Name })
 		sum.Runs += x.Runs
+		sum.ByScenario = sumRuns(sum.ByScenario, x.ByScenario)
 		sum.Results = append(sum.Results, qualified(x.Results)...)
 	}
 	for _, x := range part.Known {
@@ -90,6 +96,13 @@ func (p *Page) Add(shard string, part *Page) {
 	}
 	for _, f := range part.Findings {
 		p.AddFinding(f)
+	}
+	for _, x := range part.Violations {
+		p.AddViolation(x)
+	}
+	for _, x := range part.Progress {
+		x.Shard = shard
+		p.Progress = append(p.Progress, x)
 	}
 	for _, f := range part.Files {
 		entry(&p.Files, f, func(other File) bool { return other.Name == f.Name }).add(f)

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/charts/chartstest"
 	"github.com/lifegraph-os/lgos-sim/internal/gate"
 	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -187,5 +189,51 @@ func TestUsersTextStaysText(t *testing.T) {
 	pagetest.WantTexts(t, file, ".story", text)
 	if link := `href="./javascript:a%23b%22%3E%3Cimg%20src=x%3E/plan.yaml"`; !strings.Contains(contentOf(t, file), link) {
 		t.Errorf("the page lacks %s", link)
+	}
+}
+
+func TestEachPropertyHasItsOwnFrequency(t *testing.T) {
+	first, second := search.Kind{Checker: "assertions", Reason: "assertions/a"}, search.Kind{Checker: "assertions", Reason: "assertions/b"}
+	shard := &Page{
+		Phases: []Phase{{Name: "sweep", Runs: 17, ByScenario: map[string]int{"split": 7, "calm": 10}}, {Name: "directed search", Runs: 5}},
+		Findings: []Finding{
+			{Outcome: results.Fail, Kind: first, Scenario: "split", Runs: map[string]int{"sweep": 4}},
+			finding(New, results.Fail, "policy/x", 3),
+		},
+		Violations: []Violation{
+			{Kind: first, Scenario: "split", Runs: map[string]int{"sweep": 7}},
+			{Kind: second, Scenario: "split", Runs: map[string]int{"sweep": 2}, Message: "assertions/b: it is 1", Command: "a command"},
+		},
+	}
+	file := written(t, shard)
+	pagetest.WantTexts(t, file, ".contents a", "Other violated properties (1)", "What ran")
+	pagetest.WantTexts(t, file, ".frequency", "7 of its 7 runs", "3 of 22 runs")
+	pagetest.WantTexts(t, file, "#finding-1 td", "sweep: 7 of its 7 runs", "4 runs. The terminal counts each run for one finding, whatever else it violates.")
+	pagetest.WantTexts(t, file, "#others tbody tr", "assertions/b in split 2 of its 7 runs it is 1 a command")
+
+	var merged Page
+	merged.Add("shard 1/2", shard)
+	merged.Add("shard 2/2", shard)
+	pagetest.WantTexts(t, written(t, &merged), "#others tbody .n", "4 of its 14 runs")
+
+	shard.Phases[0].ByScenario[second.In("split")] = 3 // the others were varied, and left it out
+	pagetest.WantTexts(t, written(t, shard), "#others tbody .n", "2 of its 3 runs")
+
+	shard.Violations[1].Runs["directed search"] = 1 // which does not count the runs of each scenario
+	pagetest.WantTexts(t, written(t, shard), "#others tbody .n", "3 runs")
+}
+
+func TestNewBehavioursArePlotted(t *testing.T) {
+	var p Page
+	p.AddProgress(&search.SweepSummary{})
+	pagetest.WantTexts(t, written(t, &p), "#progress")
+	p.AddProgress(&search.SweepSummary{Runs: 100, Discoveries: []search.Discovery{{Runs: 1, Behaviours: 40}, {Runs: 50, Behaviours: 70}, {Runs: 90, Behaviours: 75}}})
+	file := written(t, &p)
+	pagetest.WantTexts(t, file, "#progress .message",
+		"100 runs showed 75 behaviours. The last 50 runs added 5, and the last 10 added 0. The last 10 runs showed no new one.")
+	c := chartstest.Read(t, contentOf(t, file), "progress-chart")
+	want := []chartstest.Point{{}, {X: 1}, {X: 1, Y: 40}, {X: 50, Y: 40}, {X: 50, Y: 70}, {X: 90, Y: 70}, {X: 90, Y: 75}, {X: 100, Y: 75}}
+	if got := c.Lines(charts.Hue(0))[0]; !c.Match(got, want) {
+		t.Errorf("the curve is %v, want %v", got, want)
 	}
 }

@@ -66,6 +66,7 @@ func symbol(o results.Outcome) string {
 type pageView struct {
 	*Page
 	Groups []findingGroup
+	Others []violationView
 	Axis   ratioAxis
 
 	Diffs                  []fileDiff
@@ -100,7 +101,7 @@ func (p *Page) view() *pageView {
 		Page: p, Groups: p.groups(), Axis: p.Costs.axis(), Diffs: diffs(p.Files), Excuses: p.Coverage.excusesByFrequency(),
 		Properties: len(properties()), Undecided: p.Coverage.undecided(), MostlySkipped: p.Coverage.mostlySkipped(),
 	}
-	v.Untested = untested(p.Files)
+	v.Untested, v.Others = untested(p.Files), p.otherViolations()
 	for i := range p.Files {
 		v.ChangedLines += len(p.Files[i].Lines)
 		v.LinesRun += p.Files[i].Ran()
@@ -118,7 +119,7 @@ func (p *Page) groups() []findingGroup {
 	for i := range sorted {
 		f := &sorted[i]
 		view := findingView{Finding: f, ID: fmt.Sprint("finding-", i+1), Open: len(sorted) == 1, Property: property(f.Kind.Reason)}
-		view.Total, view.ByPhase = p.frequencies(f)
+		view.Total, view.ByPhase = p.findingFrequencies(f)
 		groups[f.Status].Findings = append(groups[f.Status].Findings, view)
 	}
 	if len(groups[Older].Findings) > 0 {
@@ -181,10 +182,15 @@ func (f findingView) Class() string {
 }
 
 // Brief returns the message without the property's name, which stands beside it.
-func (f findingView) Brief() string {
-	message := strings.TrimPrefix(f.Message, f.Kind.String()+": ")
-	return strings.TrimPrefix(message, f.Kind.Checker+": ")
+func (f findingView) Brief() string { return withoutName(f.Message, f.Kind) }
+
+func withoutName(message string, kind search.Kind) string {
+	message = strings.TrimPrefix(message, kind.String()+": ")
+	return strings.TrimPrefix(message, kind.Checker+": ")
 }
+
+// Counted returns the number of runs that count for the finding, as in the terminal.
+func (f findingView) Counted() int { return totalRuns(f.Runs) }
 
 // svgID matches where an SVG element gets an id or refers to one. Escaped text has no such quotation marks.
 var svgID = regexp.MustCompile(` (id="|[\w-]+="url\(#)`)

@@ -15,7 +15,8 @@ type Cases struct {
 	Skipped map[string]int `json:"skipped,omitempty"` // by reason
 	Excused map[string]int `json:"excused,omitempty"` // those of Skipped that would have failed their runs, by excuse
 
-	Warnings int `json:"warnings,omitempty"` // those of Checked that violated a conformance rule which their run does not enforce
+	Warnings   int `json:"warnings,omitempty"`    // those of Checked that violated a conformance rule which their run does not enforce
+	FailedRuns int `json:"failed_runs,omitempty"` // runs that violated the property, although their scenarios neither waive nor expect that
 }
 
 // TotalSkipped returns the number of skipped cases, whatever their reason.
@@ -83,8 +84,11 @@ func CasesOf(rec *results.Record) CaseTally {
 				for _, x := range p.Excused {
 					c.excuse(x.Excuse, x.Count)
 				}
+				if _, violated := v.Focus(p.ID); violated && v.Outcome == results.Fail {
+					c.FailedRuns = 1
+				}
 			}
-			if c.Checked > 0 || len(c.Skipped) > 0 {
+			if c.Checked > 0 || c.FailedRuns > 0 || len(c.Skipped) > 0 {
 				tally[p.ID] = c
 			}
 		}
@@ -101,6 +105,7 @@ func (t *CaseTally) Add(other CaseTally) {
 		sum := (*t)[id]
 		sum.Checked += c.Checked
 		sum.Warnings += c.Warnings
+		sum.FailedRuns += c.FailedRuns
 		for reason, n := range c.Skipped {
 			sum.skip(reason, n)
 		}

@@ -322,6 +322,7 @@ func (w *sweep) addToBase(r *SweepRun) error {
 	}
 	w.sum.Bases[r.Recipe[0]%len(w.Bases)].add(r, v)
 	w.sum.LeftOut.Add(&s, set)
+	w.sum.addToScenario(r)
 	for _, warning := range r.Warnings {
 		subject, _, _ := strings.Cut(warning, ":") // the rest may differ from seed to seed
 		key := r.Scenario + " " + subject

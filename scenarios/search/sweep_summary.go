@@ -106,6 +106,10 @@ type SweepSummary struct {
 	Interrupted bool
 	Unresumable string // why a later sweep cannot know that its inputs are the same, if it cannot
 
+	Discoveries []Discovery        // in the order of the runs
+	Violated    []ViolatedProperty // in the order of their first runs
+	ByScenario  map[string]int     // the runs of each of Swarm.Bases by its name, and those that checked a step or an assertion by Kind.In; nil for generated scenarios
+
 	ratios []float64 // run time with the observer divided by time without
 }
 
@@ -145,6 +149,8 @@ func (s *SweepSummary) add(r *SweepRun) {
 	s.Excuses.add(r)
 	s.countWarnings(r)
 	s.count(r)
+	s.addDiscovery(r)
+	s.addViolations(r)
 	if r.Repeated {
 		s.Repeated++
 	}

@@ -143,9 +143,10 @@ type Report struct {
 	Undirected string   // why the search was not directed; empty if it was, or if there was nothing to direct
 	Notices    []string // what Options.Say has received, apart from what other fields hold
 
-	untold      []*Find         // the Untold failures
-	coverage    triage.Coverage // of the plans, scenarios, rounds and sweep
-	failedSmall int             // see runner.failedSmall
+	violations  []triage.Violation // one for each property of each failing run
+	untold      []*Find            // the Untold failures
+	coverage    triage.Coverage    // of the plans, scenarios, rounds and sweep
+	failedSmall int                // see runner.failedSmall
 	performance performance
 	testSizes   bool // a directed search may make the scenarios smaller than Nodes
 	noSearch    bool // only performance was to be compared

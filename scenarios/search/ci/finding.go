@@ -137,6 +137,9 @@ func byRelevance(kinds []search.Kind, rec *results.Record) []search.Kind {
 // addFinding makes a failing run a new finding. If all its failures were seen before, it counts the run for the first
 // of them instead. The result is an older finding only if the base fails in this very run.
 func (r *runner) addFinding(kinds []search.Kind, f *Find, scenario string, seed uint64, plan []byte, rec *results.Record) (*Find, error) {
+	if rec != nil {
+		r.countViolations(search.CasesOf(rec), f, scenario, seed, rec)
+	}
 	run := failedRun{f, scenario, plan, rec}
 	if older := r.countAsOlder(run, kinds); older != nil {
 		return older, nil

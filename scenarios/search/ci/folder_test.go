@@ -48,7 +48,7 @@ func TestShardsShareAFolder(t *testing.T) {
 			t.Errorf("step %d: want %d findings, got %d explanations under %q", i, step.finds, len(shown), heading)
 		}
 		if i == 1 { // the first shard has the scenario, and each has one run in its sweep
-			pagetest.WantTexts(t, page, ".frequency", "2 of 3 runs")
+			pagetest.WantTexts(t, page, ".frequency", "2 of its 2 runs")
 		}
 		title, _, _ := strings.Cut(outputText(t, o.Out, SummaryName), "\n")
 		for mark, text := range map[string]string{"<failure": outputText(t, o.Out, JUnitName), "critical": outputText(t, o.Out, QualityName), "fail": title} {

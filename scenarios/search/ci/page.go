@@ -31,6 +31,10 @@ func (r *Report) page() triage.Page {
 	for _, f := range slices.Concat(r.Finds, r.untold, r.Older, r.Compared.Changes) {
 		p.AddFinding(r.pageFinding(f))
 	}
+	for _, x := range r.violations {
+		p.AddViolation(x)
+	}
+	p.AddProgress(&r.Sweep)
 	p.Costs = r.performance.pageCosts()
 	if r.hasChange() {
 		p.Files = triage.FilesOf(r.Directed)
@@ -87,26 +91,26 @@ var phaseNames = map[string]string{
 }
 
 func (r *Report) pagePhases() (list []triage.Phase) {
-	add := func(phase string, runs int, result string) {
-		list = append(list, triage.Phase{Name: phaseNames[phase], Runs: runs, Results: []string{result}})
+	add := func(phase string, runs int, byScenario map[string]int, result string) {
+		list = append(list, triage.Phase{Name: phaseNames[phase], Runs: runs, ByScenario: byScenario, Results: []string{result}})
 	}
-	add(plansPhase, finished(r.Plans), phaseText(r.Plans))
-	add(scenariosPhase, finished(r.Scenarios), fmt.Sprintf("%s (each once, %s)", phaseText(r.Scenarios), r.sizeText()))
+	add(plansPhase, finished(r.Plans), finishedByScenario(r.Plans), phaseText(r.Plans))
+	add(scenariosPhase, finished(r.Scenarios), finishedByScenario(r.Scenarios), fmt.Sprintf("%s (each once, %s)", phaseText(r.Scenarios), r.sizeText()))
 	if r.Directed != nil {
 		result := r.Directed.RunsText()
 		if r.failedSmall > 0 {
 			result += fmt.Sprintf("; before them, %d of the scenarios failed at their test size", r.failedSmall)
 		}
-		add(directedPhase, r.Directed.Runs+r.failedSmall, result)
+		add(directedPhase, r.Directed.Runs+r.failedSmall, nil, result)
 	}
 	if len(r.Rounds) > 0 {
-		add(roundsPhase, finished(r.Rounds), phaseText(r.Rounds))
+		add(roundsPhase, finished(r.Rounds), finishedByScenario(r.Rounds), phaseText(r.Rounds))
 	}
 	if r.Swept {
-		add(sweepPhase, r.Sweep.Runs, r.SweepText())
+		add(sweepPhase, r.Sweep.Runs, r.sweptByScenario(), r.SweepText())
 	}
 	if r.Compared.With != "" {
-		add(comparisonPhase, 0, r.Compared.String()) // it repeats the runs of other phases
+		add(comparisonPhase, 0, nil, r.Compared.String()) // it repeats the runs of other phases
 	}
 	return list
 }

@@ -91,6 +91,30 @@ func TestPageListsFailuresBeyondTheInvestigated(t *testing.T) {
 	}
 }
 
+// TestPageCountsEachAssertionInItsScenario has two assertions that always fail, beside a scenario that passes.
+func TestPageCountsEachAssertionInItsScenario(t *testing.T) {
+	const passing = "duration: 2s\nnodes: 4\nwork: [{kind: chat, operations: 4}]\n"
+	const failing = passing + "assert:\n  - {name: a, query: 'Channel | count', equals: 99}\n  - {name: b, query: 'Message | count', equals: 99}\n"
+	o := options(t, sourceOf(t, "bad", failing), sourceOf(t, "good", passing))
+	o.Runs = 4
+	r := do(t, o)
+	runs := 1 + finishedByScenario(r.Rounds)["bad"] + r.Sweep.ByScenario["bad"]
+	if runs < 2 || r.Sweep.ByScenario["good"] == 0 {
+		t.Fatalf("the sweep ran %v", r.Sweep.ByScenario)
+	}
+	file := filepath.Join(o.Out, results.ReportName)
+	always := fmt.Sprintf("%d of its %d runs", runs, runs)
+	pagetest.WantTexts(t, file, ".finding .frequency", always)
+	pagetest.WantTexts(t, file, "#others tbody th", "assertions/b in bad")
+	pagetest.WantTexts(t, file, "#others tbody .n", always)
+	if v := r.Sweep.Violated; len(v) != 2 || v[1].Runs != r.Sweep.ByScenario[v[1].Kind.In("bad")] {
+		t.Errorf("the sweep counts these violations: %+v", v)
+	}
+	if got := pagetest.Texts(t, file, "#progress .message"); len(got) != 1 || r.Sweep.Discoveries[0].Runs != 1 {
+		t.Errorf("the page says %q of the discoveries %v", got, r.Sweep.Discoveries)
+	}
+}
+
 func TestPageShowsTheChangedLines(t *testing.T) {
 	r := &Report{Directed: &search.DirectedSummary{
 		Lines: 2, Unreached: []search.LineRange{{File: "node/x.go", First: 2, Last: 2}},

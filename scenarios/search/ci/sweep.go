@@ -149,6 +149,7 @@ func (r *runner) sweepFound(s search.SweepRun) error {
 	if s.Dir == "" || s.Checker == "determinism" { // it was not saved because its kind is frequent, or only its repetition differs
 		// An entry may also name a panic or an invalid run by the grade's name, "run".
 		if r.excuse(kinds[0], s.Scenario, s.Seed) == "" && r.excuse(search.Kind{Checker: s.Checker}, s.Scenario, s.Seed) == "" {
+			r.countViolations(s.Cases, f, s.Scenario, s.Seed, nil)
 			_, err := r.addFinding(kinds, f, s.Scenario, s.Seed, nil, nil)
 			return err
 		}

@@ -239,7 +239,7 @@ func decodeResult(b []byte) (r result, err error) {
 		}
 	}
 	for _, c := range r.Cases {
-		counts := slices.AppendSeq([]int{c.Checked, c.Warnings}, maps.Values(c.Skipped))
+		counts := slices.AppendSeq([]int{c.Checked, c.Warnings, c.FailedRuns}, maps.Values(c.Skipped))
 		counts = slices.AppendSeq(counts, maps.Values(c.Excused))
 		if slices.Min(counts) < 0 {
 			return bad("cases", "a count is negative")

@@ -137,14 +137,22 @@ type Disconnect struct {
 	sim.ConnEnd
 	FaultName string
 	LastLoss  *Loss // after a timeout, the latest packet between the two hosts that was lost shortly before; may be nil
+
+	// After a timeout, the link of the two hosts that had the longest queue, and how long that needed to drain. Backlog is 0 if
+	// no queue was long enough to explain the timeout.
+	Congested Link
+	Backlog   time.Duration
 }
 
 // String says why it ended, as a clause that can follow "because".
 func (d Disconnect) String() string {
 	origin := fmt.Sprint("host ", d.Origin)
-	lastLoss := ""
+	evidence := ""
+	if d.Backlog > 0 {
+		evidence = fmt.Sprintf("; %v was %v behind", d.Congested, d.Backlog.Round(100*time.Millisecond))
+	}
 	if d.LastLoss != nil {
-		lastLoss = "; the last lost packet was " + d.LastLoss.String()
+		evidence += "; the last lost packet was " + d.LastLoss.String()
 	}
 	switch d.Cause {
 	case sim.EndClosed:
@@ -154,9 +162,9 @@ func (d Disconnect) String() string {
 	case sim.EndNoSuchHost:
 		return "no other host has that address"
 	case sim.EndUnacknowledged:
-		return origin + "'s retransmissions went unacknowledged" + lastLoss
+		return origin + "'s retransmissions went unacknowledged" + evidence
 	case sim.EndDialUnanswered:
-		return "the handshake got no answer" + lastLoss
+		return "the handshake got no answer" + evidence
 	case sim.EndOfferUnanswered:
 		return "no answer to the offer came through signaling"
 	case sim.EndBadDescription:
@@ -180,6 +188,9 @@ func (d Disconnect) String() string {
 // recentLoss is how long before a timeout a lost packet can explain it. It exceeds the longest wait between retransmissions.
 const recentLoss = 30 * time.Second
 
+// longBacklog is the shortest queue that can explain a timeout, since a WebRTC set-up has 20 s for seven round trips.
+const longBacklog = 2 * time.Second
+
 // Ended records the end of a connection.
 func (r *Recorder) Ended(e sim.ConnEnd) {
 	d := Disconnect{ConnEnd: e, FaultName: r.faultName(e.Fault)}
@@ -189,6 +200,11 @@ func (r *Recorder) Ended(e sim.ConnEnd) {
 			other = e.Host
 		}
 		d.LastLoss = cmp.Or(r.latestLoss(e.Origin, other, e.At-recentLoss), r.latestLoss(other, e.Origin, e.At-recentLoss))
+		for _, l := range []Link{{e.Host, Up}, {e.Host, Down}, {e.Peer, Up}, {e.Peer, Down}} {
+			if backlog := r.host(l.Host).links[l.Direction].passages.free - e.At; backlog >= max(longBacklog, d.Backlog) {
+				d.Congested, d.Backlog = l, backlog
+			}
+		}
 	}
 	h := &r.hosts[e.Host]
 	h.disconnects = append(h.disconnects, d)

@@ -34,6 +34,7 @@ func (p *passage) remaining(at time.Duration) int {
 type passageLog struct {
 	encoded []byte
 	latest  time.Duration
+	free    time.Duration // the end of the latest
 }
 
 const (
@@ -55,7 +56,7 @@ func (l *passageLog) add(p passage) {
 	for _, n := range fields {
 		l.encoded = binary.AppendUvarint(l.encoded, n)
 	}
-	l.latest = p.at
+	l.latest, l.free = p.at, p.end
 }
 
 // all iterates over the passages. Each is valid until the next.

@@ -115,7 +115,11 @@ func (u Usage) String() string {
 		return link + " carried nothing"
 	}
 	text := link + " carried " + FormatBytes(all)
-	if u.Busy > 0 {
+	switch {
+	case u.Busy == 0: // it has no rate
+	case u.Busy < 0.01:
+		text += ", and was busy less than 1 % of the time"
+	default:
 		text += fmt.Sprintf(", was busy %.0f %% of the time, and queued up to %s (%v)", 100*u.Busy, FormatBytes(float64(u.PeakQueued)), u.PeakDelay.Round(time.Millisecond))
 	}
 	const mostNamed = 3

@@ -37,6 +37,8 @@ Timers, commits, jobs and requests have numeric ids. Add --names to print their 
 
 --format perfetto prints the same events as JSON in the Trace Event format, which ui.perfetto.dev
 opens: a track for each host, a slice for each step, and a flow from each send to its arrival.
+It adds the faults, the violations and counters for the hosts' links, and leaves out timers unless
+you give --timers or --kind.
 
 RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the
 recording of a real tab or beacon, or a folder of them, with the hosts that verify lists.`,
@@ -53,6 +55,7 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 			}
 			out := bufio.NewWriterSize(cmd.OutOrStdout(), 1<<16)
 			tracer := &scenarios.Tracer{From: from, To: to}
+			output.timers = output.timers || len(kinds) > 0
 			if err := output.attach(tracer, out); err != nil {
 				return err
 			}
@@ -88,6 +91,7 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 	fs.DurationVar(&to, "to", 0, "stop at this virtual time")
 	fs.BoolVar(&output.names, "names", false, "print names for timers, commits, jobs and requests")
 	fs.StringVar(&output.format, "format", "text", "text, or perfetto for JSON in the Trace Event format")
+	fs.BoolVar(&output.timers, "timers", false, "include timers in the format perfetto; text always has them")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	f.against.add(fs)
@@ -98,6 +102,7 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 // traceOutput prints the events that pass a tracer's filters.
 type traceOutput struct {
 	format string
+	timers bool
 	names  bool // not the default, because builds are compared by their traces, line by line
 
 	hosts    []scenarios.StageHost // empty for recordings
@@ -115,6 +120,7 @@ func (o *traceOutput) attach(tracer *scenarios.Tracer, out io.Writer) error {
 		tracer.Last = func(e *sim.Event) { _, o.err = fmt.Fprintln(out, line(e)) }
 	case "perfetto":
 		o.perfetto = traceevent.New(out, o.hostName)
+		o.perfetto.Timers = o.timers
 		tracer.Every = o.perfetto.Observe
 		tracer.Last = func(e *sim.Event) {
 			o.perfetto.Write(e, line(e))
@@ -156,20 +162,17 @@ func (f *replayFlags) traceRun(cmd *cobra.Command, arg string, hosts []string, t
 	if err != nil {
 		return err
 	}
-	if output.perfetto != nil {
-		stage, err := t.stage(set)
-		if err != nil {
-			return err
-		}
-		output.hosts = stage.Hosts
-	}
 	stop := interrupted(cmd.Context())
 	set.Observe = tracer
 	set.Stop = func() string {
-		if tracer.Past() || output.err != nil {
+		isComplete := tracer.Past() && output.perfetto == nil // a checker may find a violation long after its time
+		if isComplete || output.err != nil {
 			return "the trace is complete"
 		}
 		return stop()
+	}
+	if output.perfetto != nil {
+		return output.runForPerfetto(t, set, tracer)
 	}
 	_, err = t.run(set)
 	return err

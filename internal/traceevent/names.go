@@ -12,7 +12,9 @@ import (
 const (
 	inputCategory     = "input"
 	effectCategory    = "effect"
-	simulatorCategory = "simulator" // faults, crashes, panics, unissued requests and the log of an external node
+	simulatorCategory = "simulator" // crashes, panics, unissued requests and the log of an external node
+	faultCategory     = "fault"
+	violationCategory = "violation"
 )
 
 // describe returns the name and the category of an event's slice. Viewers colour and sum slices by their names, so a name
@@ -20,8 +22,6 @@ const (
 func describe(e *sim.Event, line string) (name, category string) {
 	kinds, kind := sim.EventNames(), bits.TrailingZeros64(uint64(e.Kind))
 	switch {
-	case e.Kind == sim.OnFault:
-		return e.What, simulatorCategory
 	case kind >= len(kinds):
 		return "log", simulatorCategory
 	case e.Kind&(sim.OnCrash|sim.OnPanic|sim.OnUnissued) != 0:

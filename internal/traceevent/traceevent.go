@@ -1,13 +1,13 @@
 // Package traceevent writes the events of a run in the JSON Trace Event format, which Perfetto and Chromium's tracing page
 // open. Each host has a track. A step is a slice that lasts for its CPU time, an effect is a slice without duration at the
-// step's end, and a flow leads from each send to its arrival.
+// step's end, and a flow leads from each send to its arrival. Faults and violations have tracks of their own, and links have
+// counters.
 //
 // Viewers stack slices that begin at the same time, which would make a track dozens of rows high. So the events of one
 // instant at a host are written a nanosecond apart. The line in a slice's arguments has the exact time of its step.
 package traceevent
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -21,6 +21,8 @@ import (
 
 // Writer streams a trace. Show it every event with Observe, then pass those that the trace should have to Write.
 type Writer struct {
+	Timers bool // whether Write adds the setting and firing of timers, which are most of the events of a quiet run
+
 	out      io.Writer
 	hostName func(sim.HostID) string
 	err      error
@@ -55,11 +57,13 @@ type record struct {
 	Flow     string        `json:"bind_id,omitempty"`
 	FlowOut  bool          `json:"flow_out,omitempty"`
 	FlowIn   bool          `json:"flow_in,omitempty"`
-	Args     arguments     `json:"args"`
+	Scope    string        `json:"s,omitempty"`
+	Args     any           `json:"args"` // arguments, or a counter's value by its unit
 }
 
 type arguments struct {
 	Event     string `json:"event,omitempty"` // the line of the text trace
+	Text      string `json:"text,omitempty"`  // of a fault or a violation
 	Name      string `json:"name,omitempty"`
 	SortIndex int    `json:"sort_index,omitempty"`
 }
@@ -72,10 +76,17 @@ func (t microseconds) MarshalJSON() ([]byte, error) {
 }
 
 // All tracks are threads of one process. Thread 0 is the idle task to Perfetto, and a thread with the process's own number is
-// its main thread, so the simulator's track has that number, which no host reaches.
+// its main thread, so the tracks that are no host's have the numbers from there on, which no host reaches.
 const (
-	process     = 1 << 24
-	faultsTrack = process
+	process         = 1 << 24
+	violationsTrack = process
+	firstFaultTrack = process + 1
+)
+
+// The order of the tracks. Host h has the rank faultsRank+h.
+const (
+	violationsRank = iota + 1
+	faultsRank
 )
 
 // New returns a writer. hostName gives the name of a host's track.
@@ -118,16 +129,20 @@ func (h *hostState) timeOf(e *sim.Event) time.Duration {
 	return max(e.Key.At, h.boot+e.SinceBoot())
 }
 
-// Write adds the event that was observed last, with its line of the text trace.
+// Write adds the event that was observed last, with its line of the text trace. It leaves faults to WriteFaults.
 func (w *Writer) Write(e *sim.Event, line string) {
+	isTimer := e.Kind&(sim.OnTimer|sim.OnSetTimer) != 0
+	if e.Kind == sim.OnFault || isTimer && !w.Timers {
+		return
+	}
 	h := w.host(e.Host)
 	w.flush(h)
-	r := &record{Phase: "X", At: max(microseconds(h.timeOf(e)), h.next), Duration: new(microseconds), Thread: track(e.Host), Args: arguments{Event: line}}
+	r := &record{Phase: "X", At: max(microseconds(h.timeOf(e)), h.next), Duration: new(microseconds), Thread: int(e.Host), Args: arguments{Event: line}}
 	h.next = r.At + 1
 	r.Name, r.Category = describe(e, line)
 	if !h.named {
 		h.named = true
-		w.nameTrack(e.Host)
+		w.nameTrack(int(e.Host), w.hostName(e.Host), faultsRank+int(e.Host))
 	}
 	w.addFlow(r, e.Kind)
 	if r.Category == inputCategory {
@@ -137,15 +152,9 @@ func (w *Writer) Write(e *sim.Event, line string) {
 	w.put(r)
 }
 
-func track(h sim.HostID) int { return cmp.Or(int(h), faultsTrack) }
-
-func (w *Writer) nameTrack(h sim.HostID) {
-	name := "faults"
-	if h != 0 {
-		name = w.hostName(h)
-	}
-	w.put(&record{Name: "thread_name", Phase: "M", Thread: track(h), Args: arguments{Name: name}})
-	w.put(&record{Name: "thread_sort_index", Phase: "M", Thread: track(h), Args: arguments{SortIndex: int(h) + 1}})
+func (w *Writer) nameTrack(thread int, name string, rank int) {
+	w.put(&record{Name: "thread_name", Phase: "M", Thread: thread, Args: arguments{Name: name}})
+	w.put(&record{Name: "thread_sort_index", Phase: "M", Thread: thread, Args: arguments{SortIndex: rank}})
 }
 
 // addFlow begins a flow at a send, and ends it at the arrival if the trace has the send.
@@ -194,7 +203,7 @@ func (w *Writer) Close(run string) error {
 	for _, id := range slices.Sorted(maps.Keys(w.hosts)) {
 		w.flush(w.hosts[id])
 	}
-	w.put(&record{Name: "process_name", Phase: "M", Thread: faultsTrack, Args: arguments{Name: run}})
+	w.put(&record{Name: "process_name", Phase: "M", Thread: process, Args: arguments{Name: run}})
 	if w.err == nil {
 		_, w.err = io.WriteString(w.out, "\n]}\n")
 	}

@@ -25,14 +25,15 @@ import (
 func newView() *cobra.Command {
 	f := &replayFlags{}
 	var addr string
-	var at time.Duration
+	var start viewStart
 	cmd := &cobra.Command{
 		Use:   "view RUN",
 		Short: "Step through a run in a browser",
 		Long: `view replays a run, records the inputs of every host, and serves a page about it until you press
 Ctrl-C. If the run fails, the page opens on the steps that explain finds. It shows the messages
-between hosts, the path of each operation, the network at any time, and the state of any host after
-any of its steps. You can step forward and back, compare two hosts, and search the events.
+between hosts, the load on each host's links, the path of each operation, the network at any time,
+and the state of any host after any of its steps. You can step forward and back, compare two hosts,
+and search the events.
 
 The page loads nothing from other servers. Its address includes the time and the host, so you can
 share it with anyone who views the same run.
@@ -40,15 +41,16 @@ share it with anyone who views the same run.
 RUN is a run's folder, a plan file, or a scenario and seed as NAME@SEED. It may also be the recording
 of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 		Example: `  lgos-sim view results/runs/latest
-  lgos-sim view canary@1 --at 10s --host 7`,
+  lgos-sim view canary@1 --at 10s --host 7
+  lgos-sim view canary@1 --request client3#2`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			open, err := f.viewerOf(cmd, args[0])
 			if err != nil {
 				return err
 			}
-			if at < 0 {
-				return fmt.Errorf("--at %v: virtual time begins at 0", at)
+			if err := start.check(cmd); err != nil {
+				return err
 			}
 			name, _, err := net.SplitHostPort(addr)
 			if err != nil {
@@ -68,6 +70,10 @@ of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 				return err
 			}
 			defer v.Close()
+			fragment, err := start.fragment(cmd, v, f.host.number)
+			if err != nil {
+				return err
+			}
 			p := newPrinter(cmd.OutOrStdout())
 			p.row("run     ", fmt.Sprintf("recorded %s inputs (%s on disk) in %s", results.Integer(v.Inputs()), results.Bytes(uint64(v.Tape())), results.Span(results.Seconds(time.Since(began)))))
 			bound := netip.MustParseAddrPort(l.Addr().String())
@@ -75,7 +81,7 @@ of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 			if bound.Addr().IsUnspecified() {
 				where = fmt.Sprintf("localhost:%d", bound.Port())
 			}
-			p.row("page    ", "http://"+where+"/"+fragment(cmd, at, f.host.number))
+			p.row("page    ", "http://"+where+"/"+fragment)
 			if !bound.Addr().Unmap().IsLoopback() {
 				p.row("warning ", "anyone who can reach this address can read the run")
 			}
@@ -85,8 +91,10 @@ of a real tab or beacon, a .lgoslife file, whose node is then host 1.`,
 	}
 	fs := cmd.Flags()
 	fs.StringVar(&addr, "addr", "127.0.0.1:0", "listen on this `ADDRESS`; port 0 picks a free port")
-	fs.DurationVar(&at, "at", 0, "open the page at this virtual time (default: the failure's cause)")
+	fs.DurationVar(&start.at, "at", 0, "open the page at this virtual time (default: the failure's cause)")
 	fs.Var(&f.host, "host", "open the page with this `HOST` selected, a number or a group")
+	fs.StringVar(&start.request, "request", "", "open the page at the request with this `ID` or name")
+	fs.StringVar(&start.event, "event", "", "open the page at the step of the event with this `ID`, from trace")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, if RUN is NAME@SEED")
 	f.against.add(fs)
@@ -128,19 +136,55 @@ func (f *replayFlags) viewerOf(cmd *cobra.Command, arg string) (func() (*view.Vi
 	}, nil
 }
 
-// fragment returns the URL fragment that opens the page at the given time and host.
-func fragment(cmd *cobra.Command, at time.Duration, host uint) string {
+// viewStart holds the flags that say where the page opens.
+type viewStart struct {
+	at             time.Duration
+	request, event string
+}
+
+func (s *viewStart) check(cmd *cobra.Command) error {
+	namesTimeOrHost := cmd.Flags().Changed("at") || cmd.Flags().Changed("host")
+	switch {
+	case s.at < 0:
+		return fmt.Errorf("--at %v: virtual time begins at 0", s.at)
+	case s.request != "" && s.event != "", s.request+s.event != "" && namesTimeOrHost:
+		return errors.New("--request and --event each name a time and a host: give one of them, or else --at and --host")
+	case s.event == "":
+		return nil
+	}
+	if _, err := view.ParseEvent(s.event); err != nil {
+		return fmt.Errorf("--event: %w", err)
+	}
+	return nil
+}
+
+// fragment returns the URL fragment that opens the page there.
+func (s *viewStart) fragment(cmd *cobra.Command, v *view.Viewer, host uint) (string, error) {
+	switch {
+	case s.request != "":
+		fragment, err := v.RequestFragment(s.request)
+		if err != nil {
+			return "", fmt.Errorf("--request %s: %w", s.request, err)
+		}
+		return fragment, nil
+	case s.event != "":
+		fragment, err := v.EventFragment(s.event)
+		if err != nil {
+			return "", fmt.Errorf("--event %s: %w", s.event, err)
+		}
+		return fragment, nil
+	}
 	var parts []string
 	if cmd.Flags().Changed("at") {
-		parts = append(parts, "at="+url.QueryEscape(at.String()))
+		parts = append(parts, "at="+url.QueryEscape(s.at.String()))
 	}
 	if host != 0 {
 		parts = append(parts, "host="+strconv.Itoa(int(host)))
 	}
 	if len(parts) == 0 {
-		return ""
+		return "", nil
 	}
-	return "#" + strings.Join(parts, "&")
+	return "#" + strings.Join(parts, "&"), nil
 }
 
 // serve serves HTTP until the command is interrupted.

@@ -38,7 +38,7 @@ type explainResult struct {
 // newExplanations prepares reruns with the settings of the first run, but without its display of progress.
 func newExplanations(plan *scenarios.PlanFile, set scenarios.Settings) *explanations {
 	e := &explanations{plan: plan, jobs: map[string]*explainResult{}}
-	set.Observe, set.Tape, set.Ready, set.Progress, set.Say = nil, nil, nil, nil, nil
+	set.Observe, set.Tape, set.Links, set.Ready, set.Progress, set.Say = nil, nil, nil, nil, nil, nil
 	set.Stop = func() string {
 		if e.closed.Load() {
 			return "the viewer was closed"

@@ -129,6 +129,11 @@ func (v *Viewer) stepOf(f *frame) (stepResponse, error) {
 		}
 		a.Text = fmt.Sprintf("%s from host %d on connection %d, %v, %d B", wire.KindName(p.Bytes), a.From, p.Conn, p.Channel, len(p.Bytes))
 	}
+	if down, ok := f.In.(*step.ConnDown); ok {
+		if d, found := v.index.findDisconnect(f.host, f.Key.At, down.Conn); found {
+			a.Text = fmt.Sprintf("disconnected %d from host %d: %s", d.Conn, d.Peer, describeDisconnect(d))
+		}
+	}
 	if r, ok := f.In.(*step.Request); ok && v.run.Recording { // no plan says what a real client asked
 		a.Text += ": " + requestName(r.Body)
 	}

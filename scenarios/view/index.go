@@ -4,12 +4,14 @@
 package view
 
 import (
+	"fmt"
 	"slices"
 	"sort"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/linkload"
 	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -39,6 +41,7 @@ const (
 	kindRefused   = kindNote + kind(step.NoteRefused) - 1
 	kindBuffered  = kindNote + kind(step.NoteBuffered) - 1
 	kindForgotten = kindNote + kind(step.NoteForgotten) - 1
+	kindEvicted   = kindNote + kind(step.NoteEvicted) - 1
 )
 
 // kindNames returns the name of each kind, as searches use it.
@@ -92,6 +95,9 @@ type index struct {
 	packetKinds []string
 	matcher     *packetmatch.Matcher[sendID]
 	dialed      map[hostConn]sim.HostID
+	requests    map[uint64]requestPlace // by id
+	links       *linkload.Recorder      // empty for a recording
+	end         time.Duration           // of the run
 }
 
 const (
@@ -108,7 +114,7 @@ func newIndex() (*index, error) {
 	return &index{
 		tape: t, texts: []string{""}, textOf: map[string]uint32{"": 0}, opOf: map[op.ID]uint32{},
 		operations: map[shortID]uint32{}, encoded: map[uint32]extent{}, downtimes: map[uint32][]downtime{},
-		matcher: packetmatch.New[sendID](), dialed: map[hostConn]sim.HostID{},
+		matcher: packetmatch.New[sendID](), dialed: map[hostConn]sim.HostID{}, requests: map[uint64]requestPlace{}, links: linkload.New(),
 	}, nil
 }
 
@@ -217,7 +223,15 @@ func (x *index) Input(h sim.HostID, t *sim.Taken) {
 	case *step.ConnDown:
 		e.kind, e.ref, e.text = kindConnDown, uint32(in.Conn), x.text(in.Reason.String())
 		e.peer = x.now.peer(uint32(h), e.ref)
+		if d, found := x.findDisconnect(h, t.Key.At, in.Conn); found {
+			text := describeDisconnect(d)
+			if e.peer == 0 { // the entry of a failed dial has no peer
+				text += fmt.Sprintf(" (it dialled host %d)", d.Peer)
+			}
+			e.text = x.text(text)
+		}
 	case *step.Request:
+		x.requests[in.ID] = requestPlace{host: h, key: t.Key}
 		e.kind, e.text = kindRequest, x.text(requestName(in.Body))
 	case *step.Committed:
 		if in.Err == 0 {
@@ -265,7 +279,9 @@ func (x *index) Observe(ev *sim.Event) {
 		x.dialed[hostConn{ev.Host, dial.Conn}] = sim.HostOf(dial.Peer)
 		return
 	case sim.OnUnissued:
-		e.kind, e.text = kindUnissued, x.text(requestName(ev.Input.(*step.Request).Body))
+		request := ev.Input.(*step.Request)
+		x.requests[request.ID] = requestPlace{host: ev.Host, key: ev.Key, missed: true}
+		e.kind, e.text = kindUnissued, x.text(requestName(request.Body))
 		x.add(e)
 		return
 	case sim.OnPanic:

@@ -63,14 +63,8 @@ func (v *Viewer) serveLanes(p url.Values) (any, error) {
 		return nil, badRequest("hosts: the list has %d; give at most %d", len(q.hosts), maxLanes)
 	}
 	var err error
-	if q.from, err = v.timeParam(p, "from"); err != nil {
+	if q.from, q.to, err = v.intervalParams(p); err != nil {
 		return nil, err
-	}
-	if q.to, err = v.timeParam(p, "to"); err != nil {
-		return nil, err
-	}
-	if q.to < q.from {
-		return nil, badRequest("to: %v is before from, %v", q.to, q.from)
 	}
 	r := v.navigate()
 	a := &lanesResponse{Messages: r.messagesBetween(&q), Signings: []signing{}, Down: v.downtimes(&q)}

@@ -29,7 +29,8 @@ type message struct {
 	Sent int64   `json:"sent"` // when the sending step ended; the time of arrival if that step is unknown
 	Kind string  `json:"kind"`
 	Size int     `json:"size"`
-	Lost bool    `json:"lost,omitempty"` // it did not arrive during the run
+	Lost bool    `json:"lost,omitempty"` // no step is linked to it
+	Fate string  `json:"fate,omitempty"` // why that is
 }
 
 // packetKind names the class of a packet. A fragment has the class of its frame.
@@ -168,7 +169,9 @@ func (r *navigator) departure(f *frame, s *send) message {
 func (r *navigator) sent(f *frame, s *send) message {
 	m := r.departure(f, s)
 	if !r.track(f.host).arrived[s.serial-1] {
-		m.Lost = r.index.peers == nil // a recording does not say what the peers received
+		if r.index.peers == nil { // a recording does not say what the peers received
+			m.Lost, m.Fate = true, r.index.describeFate(f.host, s)
+		}
 		return m
 	}
 	for arrival := range r.fromTime(s.to, f.Key.At) {

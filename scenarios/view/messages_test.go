@@ -83,6 +83,7 @@ func TestPacketAtBothEnds(t *testing.T) {
 			}
 			to := e.Packet.To
 			got := ask[momentResponse](t, v, "/api/moment", "host", fmt.Sprint(to.Host), "event", to.Key).Host.Packet
+			got.Waits = "" // only the receiving step says that
 			if fmt.Sprint(*got) != fmt.Sprint(*e.Packet) || got.From != refOf(f) {
 				t.Fatalf("step %d sends %+v, which arrives as %+v", f.n, *e.Packet, *got)
 			}

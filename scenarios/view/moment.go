@@ -10,14 +10,18 @@ import (
 
 // networkResponse is the network state at one time.
 type networkResponse struct {
-	Down   []int     `json:"down"`   // hosts that crashed
-	Unborn []int     `json:"unborn"` // hosts that have not booted yet
-	Again  []int     `json:"again"`  // pairs of host and boot count, for hosts that have restarted
-	Links  []uint32  `json:"links"`  // triples of the lower host, the higher host, and which has it open: 1 lower, 2 higher, 3 both
-	Lies   []uint32  `json:"lies"`   // pairs of Byzantine host and its number of Byzantine actions
-	Faults []int     `json:"faults"` // indexes of the active faults
-	Last   []logLine `json:"last"`   // the latest changes of the network, newest first
+	Down   []int     `json:"down"`            // hosts that crashed
+	Unborn []int     `json:"unborn"`          // hosts that have not booted yet
+	Again  []int     `json:"again"`           // pairs of host and boot count, for hosts that have restarted
+	Links  []uint32  `json:"links"`           // triples of the lower host, the higher host, and which has it open: 1 lower, 2 higher, 3 both
+	Lies   []uint32  `json:"lies"`            // pairs of Byzantine host and its number of Byzantine actions
+	Faults []int     `json:"faults"`          // indexes of the active faults
+	Last   []logLine `json:"last"`            // the latest changes of the network, newest first
+	Older  bool      `json:"older,omitempty"` // Last may leave some out
 }
+
+// maxChanges limits networkResponse.Last.
+const maxChanges = 50
 
 type logLine struct {
 	At   int64  `json:"at"`
@@ -55,11 +59,13 @@ func (v *Viewer) network(at time.Duration) *networkResponse {
 		}
 	}
 	end := v.index.upTo(at)
-	for i := end - 1; i >= max(0, end-4*chunkSize) && len(a.Last) < 6; i-- {
+	i := end - 1
+	for ; i >= max(0, end-4*chunkSize) && len(a.Last) < maxChanges; i-- {
 		if e := v.index.entry(i); e.kind.changesNetwork() {
 			a.Last = append(a.Last, logLine{e.at, int(e.host), kindNames()[e.kind], v.index.describe(e)})
 		}
 	}
+	a.Older = i >= 0
 	return a
 }
 

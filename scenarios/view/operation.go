@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -124,6 +125,7 @@ func (v *Viewer) operationFields(o *op.Operation) []field {
 	fields := []field{
 		v.textField("space", v.formatID(o.Space)),
 		v.textField("position", fmt.Sprintf("clock %d, seq %d of device %s", o.Clock, o.Seq, abbreviate(o.Device[:]))),
+		v.textField("size", results.Integer(len(o.Bytes))+" B"),
 		v.newField("parents", len(parents), func(i int) string { return abbreviate(parents[i][:]) }),
 	}
 	if len(o.Args) > 0 {

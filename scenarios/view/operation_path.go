@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -36,18 +37,21 @@ const (
 	stateBuffered  = "buffered"
 	stateRefused   = "refused"
 	stateEvicted   = "evicted"   // from the buffer
+	stateUnsaved   = "unsaved"   // evicted from a full disk. The host still has it in memory, and may write it again
 	stateDown      = "down"      // the host had it when it went down
 	stateRestarted = "restarted" // the host has not applied it since
 )
 
 // nextState returns the state of an operation at a host after an entry. A note must be about that operation.
 func nextState(state string, k kind) string {
-	has := state == stateApplied || state == stateSigned
+	has := state == stateApplied || state == stateSigned || state == stateUnsaved
 	switch {
 	case k == kindAuthored:
 		return stateSigned
 	case k == kindApplied:
 		return stateApplied
+	case k == kindEvicted:
+		return stateUnsaved
 	case has && (k == kindCrash || k == kindPanic):
 		return stateDown
 	case has:
@@ -101,7 +105,7 @@ func (r *navigator) holdersOf(ref uint32) map[sim.HostID]*holder {
 		host := sim.HostID(e.host)
 		before := holders[host].state()
 		state := nextState(before, e.kind)
-		if state == before {
+		if state == before && e.kind != kindEvicted {
 			continue
 		}
 		c := change{State: state, Step: refOf(r.frame(host, e.n))}
@@ -154,7 +158,7 @@ type packetSearch struct {
 	*navigator
 	signature []byte
 	steps     uint32         // the most to search at one host
-	checked   map[int64]bool // whether a packet has the operation, by its offset in the tape
+	checked   map[int64]bool // whether a packet that is no fragment has the operation, by its offset in the tape
 }
 
 // before returns the first message with the operation that a host received up to a step, or nil.
@@ -170,14 +174,15 @@ func (s *packetSearch) before(last stepRef, signed *stepRef) *message {
 }
 
 // first returns the first message with the operation among some steps, up to the one with the number last, or nil.
+// A frame in fragments arrives with the last of them.
 func (s *packetSearch) first(frames iter.Seq[*frame], last uint32) *message {
-	searched := uint32(0)
+	searched, partial := uint32(0), map[step.Conn]*wire.Reassembler{}
 	for f := range frames {
 		if f.n > last || searched == s.steps {
 			break
 		}
 		searched++
-		if s.carries(f) {
+		if s.completes(f, partial) {
 			m := s.received(f)
 			return &m
 		}
@@ -185,14 +190,27 @@ func (s *packetSearch) first(frames iter.Seq[*frame], last uint32) *message {
 	return nil
 }
 
-func (s *packetSearch) carries(f *frame) bool {
-	if _, isPacket := f.In.(*step.Packet); !isPacket || f.size <= len(s.signature) {
+// completes reports whether a step received a frame with the operation, or the last fragment of one. partial holds the host's
+// unfinished frames.
+func (s *packetSearch) completes(f *frame, partial map[step.Conn]*wire.Reassembler) bool {
+	p, isPacket := f.In.(*step.Packet)
+	if !isPacket || f.size <= len(s.signature) && partial[p.Conn] == nil {
 		return false
 	}
-	found, known := s.checked[f.off]
-	if !known {
-		found = bytes.Contains(s.bytes(f), s.signature)
-		s.checked[f.off] = found
+	if found, known := s.checked[f.off]; known {
+		return found
 	}
-	return found
+	b := s.bytes(f)
+	if !wire.IsFragment(b) {
+		s.checked[f.off] = bytes.Contains(b, s.signature)
+		return s.checked[f.off]
+	}
+	if partial[p.Conn] == nil {
+		partial[p.Conn] = &wire.Reassembler{}
+	}
+	whole, _, _ := partial[p.Conn].Add(b) // it starts again after an invalid fragment
+	if partial[p.Conn].Len() == 0 {
+		delete(partial, p.Conn)
+	}
+	return bytes.Contains(whole, s.signature)
 }

@@ -21,6 +21,7 @@ import (
 type packet struct {
 	message
 	Fields []field `json:"fields"`
+	Waits  string  `json:"waits,omitempty"` // of a received one: where it waited
 }
 
 // receivedPacket decodes the packet that a step received. It returns nil if the input is of another kind.
@@ -32,7 +33,8 @@ func (v *Viewer) receivedPacket(r *navigator, f *frame) *packet {
 	if wire.IsFragment(b) {
 		b = lastFrame(r.fragmentsUpTo(f))
 	}
-	return &packet{r.received(f), v.decode(b)}
+	m := r.received(f)
+	return &packet{message: m, Fields: v.decode(b), Waits: v.index.describeWaits(f, m)}
 }
 
 // sentPackets decodes the packets of a step's executed effects, by the index of the effect.
@@ -48,7 +50,7 @@ func (v *Viewer) sentPackets(r *navigator, f *frame, effects []step.Effect) map[
 			byConn[s.Conn] = append(byConn[s.Conn], b)
 			b = lastFrame(byConn[s.Conn])
 		}
-		packets[i] = &packet{r.sent(f, &f.sends[len(packets)]), v.decode(b)}
+		packets[i] = &packet{message: r.sent(f, &f.sends[len(packets)]), Fields: v.decode(b)}
 	}
 	return packets
 }

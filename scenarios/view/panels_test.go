@@ -2,7 +2,6 @@ package view
 
 import (
 	"net/http/httptest"
-	"os"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
@@ -21,25 +20,12 @@ func serve(t *testing.T, v *Viewer) string {
 func TestPagePanels(t *testing.T) {
 	slow.Skip(t)
 	pagetest.Require(t)
-	const path = "../testdata/failing-plans/ancestors-evicted-after-a-receipt.yaml"
-	text, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	plan, err := scenarios.ReadPlan(path, text)
-	if err != nil {
-		t.Fatal(err)
-	}
-	open := func(run func(scenarios.Settings) (*scenarios.Outcome, error), set scenarios.Settings) string {
-		v, err := Open("run", run, set)
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(v.Close)
-		return serve(t, v)
-	}
 	s, _ := scenarios.Find("canary")
 	runCanary := func(set scenarios.Settings) (*scenarios.Outcome, error) { return scenarios.Run(s, set) }
-	stranded, large := open(plan.Run, scenarios.Settings{}), open(runCanary, scenarios.Settings{Seed: 1, Nodes: 64})
-	pagetest.Run(t, "testdata/panels.mjs", serve(t, canary(t)), stranded, large)
+	large, err := Open("run", runCanary, scenarios.Settings{Seed: 1, Nodes: 64})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(large.Close)
+	pagetest.Run(t, "testdata/panels.mjs", serve(t, canary(t)), serve(t, evicted(t)), serve(t, large))
 }

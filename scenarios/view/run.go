@@ -2,7 +2,6 @@ package view
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // runResponse describes the run as a whole.
@@ -230,27 +228,16 @@ func describeFault(f results.Fault) faultResponse {
 // locateViolation finds the host and the step of a violation. Without an event, the host is the first that the
 // violation names.
 func (v *Viewer) locateViolation(a *verdictResponse, x results.Violation) error {
-	event := x.Event
-	if i := strings.LastIndexByte(event, '.'); i > strings.LastIndexByte(event, '/') {
-		event = event[:i]
-	}
-	key, err := sim.ParseKey(event)
+	key, err := ParseEvent(x.Event)
 	if err != nil {
 		if len(x.Hosts) > 0 && x.Hosts[0] > 0 && x.Hosts[0] <= v.run.Nodes {
 			a.Host = x.Hosts[0]
 		}
 		return nil
 	}
-	for h := sim.HostID(1); int(h) <= v.run.Nodes; h++ {
-		_, err := v.locate(h, 0, &key)
-		var unknown httpError
-		switch {
-		case err == nil:
-			a.Event, a.Host = key.String(), int(h)
-			return nil
-		case !errors.As(err, &unknown):
-			return err
-		}
+	h, err := v.hostOfStep(key)
+	if err == nil && h != 0 {
+		a.Event, a.Host = key.String(), int(h)
 	}
-	return nil
+	return err
 }

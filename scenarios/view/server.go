@@ -70,10 +70,11 @@ func (v *Viewer) Handler(names ...string) http.Handler {
 	mux.HandleFunc("/api/look", v.handle([]string{"host", "event", "n"}, v.serveLook))
 	mux.HandleFunc("/api/explanation", v.handle([]string{"checker"}, v.serveExplanation))
 	mux.HandleFunc("/api/lanes", v.handle([]string{"hosts", "from", "to", "kind"}, v.serveLanes))
+	mux.HandleFunc("/api/links", v.handle([]string{"host", "from", "to"}, v.serveLinks))
 	mux.HandleFunc("/api/operation", v.handle([]string{"op"}, v.serveOperation))
 	mux.HandleFunc("/api/compare", v.handle([]string{"at", "host", "event", "n", "with"}, v.serveCompare))
 	mux.HandleFunc("/api/", func(w http.ResponseWriter, _ *http.Request) {
-		writeError(w, notFound("there is no such endpoint; there are run, moment, search and look, and explanation, lanes, operation and compare"))
+		writeError(w, notFound("there is no such endpoint; there are run, moment, search and look, and explanation, lanes, links, operation and compare"))
 	})
 	mux.HandleFunc("/shared.css", func(w http.ResponseWriter, r *http.Request) {
 		http.ServeContent(w, r, "shared.css", time.Time{}, strings.NewReader(charts.CSS))
@@ -190,6 +191,20 @@ func (v *Viewer) timeParam(q url.Values, name string) (time.Duration, error) {
 		return 0, badRequest("%s: %q is not a time such as 12.5s", name, q.Get(name))
 	}
 	return min(d, v.end), nil
+}
+
+// intervalParams parses the parameters from and to.
+func (v *Viewer) intervalParams(q url.Values) (from, to time.Duration, err error) {
+	if from, err = v.timeParam(q, "from"); err != nil {
+		return 0, 0, err
+	}
+	if to, err = v.timeParam(q, "to"); err != nil {
+		return 0, 0, err
+	}
+	if to < from {
+		return 0, 0, badRequest("to: %v is before from, %v", to, from)
+	}
+	return from, to, nil
 }
 
 // stepParam returns the number of the host's step that a request selects: by key, by number, or else the last one up to

@@ -39,7 +39,7 @@ func Open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 		return nil, err
 	}
 	ready, stop, stopped := set.Ready, set.Stop, false
-	set.Observe, set.Tape = x, x
+	set.Observe, set.Tape, set.Links = x, x, x.links
 	set.Ready = func(nodes int) {
 		x.begin(nodes)
 		if ready != nil {
@@ -98,6 +98,7 @@ func open(name string, run func(scenarios.Settings) (*scenarios.Outcome, error),
 }
 
 func newViewer(x *index, digests []sim.HostDigest, end time.Duration) *Viewer {
+	x.end = end
 	return &Viewer{index: x, digests: digests, end: end, ops: op.NewStore(64 << 20), hostByIdentity: map[[32]byte]int{}}
 }
 

@@ -176,27 +176,64 @@ function describeSide({ step, not_running: notRunning }) {
   if (notRunning) return el4("li", {}, `Host ${step.host} ${notRunning}, so there is nothing to compare.`);
   return el4("li", {}, stepLink(step, `Host ${step.host} after step ${count2(step.n)}`), `, at ${seconds2(step.at)}`);
 }
-function describeDifference({ title, same, rows, more = 0 }, [left2, right2]) {
+function describeDifference({ title, same, rows, more = 0 }, [left3, right3]) {
   if (rows.length === 0) return el4("p", { class: "equal" }, `${title} `, el4("small", {}, `equal, ${plural(same, "entry", "entries")}`));
   const value = (text) => text || el4("span", { class: "lost" }, "missing");
   const cells = rows.map((row) => ({ cells: [linked(row.name), value(row.left), value(row.right)] }));
   const summary = el4("span", {}, `${title} `, el4("small", {}, `${plural(rows.length + more, "difference")}, ${count2(same)} equal`));
   const caption = more > 0 ? `The first ${count2(rows.length)} differences` : "Differences";
-  return fold(title, true, summary, table(caption, [["entry", "wrap"], [left2, "wrap"], [right2, "wrap"]], cells));
+  return fold(title, true, summary, table(caption, [["entry", "wrap"], [left3, "wrap"], [right3, "wrap"]], cells));
 }
 
 // scenarios/view/src/panels.ts
-import { $ as $5 } from "./dom.js";
+import { $ as $6 } from "./dom.js";
 
 // scenarios/view/src/diagram.ts
-import { count as count3, el as el5, plural as plural2, seconds as seconds3 } from "./dom.js";
+import { count as count3, el as el6, plural as plural2, seconds as seconds3 } from "./dom.js";
+
+// scenarios/view/src/time_axis.ts
+import { el as el5 } from "./dom.js";
+var pixelsPerTick = 90;
+var leastDrag = 6;
+function tickTimes({ from, to }, width) {
+  const least = Math.max(1e3, (to - from) * pixelsPerTick / width);
+  const power = 10 ** Math.floor(Math.log10(least));
+  const every = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
+  const times = [];
+  for (let at = Math.ceil(from / every) * every; at <= to; at += every) times.push(at);
+  return times;
+}
+function followDrag(down, box, plot, done) {
+  const xOf = (event) => event.clientX - box.getBoundingClientRect().left;
+  const start = xOf(down);
+  const selection = el5("svg:rect", { class: "selection", height: "100%" });
+  const listeners = new AbortController();
+  const listen = (type, handle) => addEventListener(type, (event) => handle(xOf(event)), { signal: listeners.signal });
+  const end = () => {
+    listeners.abort();
+    selection.remove();
+  };
+  listen("pointercancel", end);
+  listen("pointermove", (x) => {
+    selection.setAttribute("x", String(Math.min(x, start)));
+    selection.setAttribute("width", String(Math.abs(x - start)));
+    plot.svg.append(selection);
+  });
+  listen("pointerup", (x) => {
+    end();
+    const isDrag = Math.abs(x - start) >= leastDrag;
+    done(isDrag ? { from: plot.timeAt(Math.min(x, start)), to: plot.timeAt(Math.max(x, start)) } : void 0);
+  });
+}
+
+// scenarios/view/src/diagram.ts
 var left = 72;
 var right = 10;
 var top = 22;
 var laneHeights = { least: 13, most: 56 };
-var pixelsPerTick = 90;
 var lostLength = 16;
 var badgeRadius = 7;
+var digitWidth = 7;
 var crowded = 150;
 var kindsWithOperations = ["gossip", "push", "ask", "supply"];
 var Diagram = class {
@@ -207,10 +244,10 @@ var Diagram = class {
     this.height = top + hosts.length * this.laneHeight;
     this.plotWidth = width - left - right;
     const label = `Messages between ${plural2(hosts.length, "host")} from ${seconds3(interval.from)} to ${seconds3(interval.to)}`;
-    const clip = el5("svg:clipPath", { id: "plot-area" }, el5("svg:rect", { x: left - badgeRadius, width, height: this.height }));
-    const head = el5("svg:marker", { id: "arrowhead", viewBox: "0 0 6 6", refX: 6, refY: 3, markerWidth: 6, markerHeight: 6, markerUnits: "userSpaceOnUse", orient: "auto" });
-    head.append(el5("svg:path", { d: "M0 0L6 3L0 6z", fill: "context-stroke" }));
-    this.svg = el5("svg:svg", { width, height: this.height, role: "img", "aria-label": label }, el5("svg:defs", {}, clip, head));
+    const clip = el6("svg:clipPath", { id: "plot-area" }, el6("svg:rect", { x: left - badgeRadius, width, height: this.height }));
+    const head = el6("svg:marker", { id: "arrowhead", viewBox: "0 0 6 6", refX: 6, refY: 3, markerWidth: 6, markerHeight: 6, markerUnits: "userSpaceOnUse", orient: "auto" });
+    head.append(el6("svg:path", { d: "M0 0L6 3L0 6z", fill: "context-stroke" }));
+    this.svg = el6("svg:svg", { width, height: this.height, role: "img", "aria-label": label }, el6("svg:defs", {}, clip, head));
     this.svg.append(...hosts.map((host) => this.lane(host)), ...this.axis(), this.plot());
   }
   scene;
@@ -247,33 +284,27 @@ var Diagram = class {
     const y = this.y(host);
     const group = run.groups[run.hosts[host - 1].group];
     const classes = ["lane", host === selected.host && "selected", group.liar && "byzantine"].filter(Boolean).join(" ");
-    return el5(
+    return el6(
       "svg:g",
       { class: classes, "data-host": host },
-      el5("svg:title", {}, `${hostName(run, host)} (${group.name})`),
-      el5("svg:rect", { x: 0, y: y - this.laneHeight / 2, width: "100%", height: this.laneHeight }),
-      el5("svg:text", { x: left - 9, y: y + 4, "text-anchor": "end" }, `${group.liar ? "\u25B2" : "host"} ${host}`),
-      el5("svg:line", { x1: left, x2: left + this.plotWidth, y1: y, y2: y })
+      el6("svg:title", {}, `${hostName(run, host)} (${group.name})`),
+      el6("svg:rect", { x: 0, y: y - this.laneHeight / 2, width: "100%", height: this.laneHeight }),
+      el6("svg:text", { x: left - 9, y: y + 4, "text-anchor": "end" }, `${group.liar ? "\u25B2" : "host"} ${host}`),
+      el6("svg:line", { x1: left, x2: left + this.plotWidth, y1: y, y2: y })
     );
   }
   axis() {
-    const { from, to } = this.scene.interval;
-    const least = Math.max(1e3, (to - from) * pixelsPerTick / this.plotWidth);
-    const power = 10 ** Math.floor(Math.log10(least));
-    const every = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
-    const ticks = [];
-    for (let at = Math.ceil(from / every) * every; at <= to; at += every) {
+    return tickTimes(this.scene.interval, this.plotWidth).map((at) => {
       const x = this.x(at);
       const anchor = x > left + this.plotWidth - 25 ? "end" : "middle";
-      const text = el5("svg:text", { x, y: 12, "text-anchor": anchor }, seconds3(at));
-      ticks.push(el5("svg:g", { class: "time" }, text, el5("svg:line", { x1: x, x2: x, y1: top - 5, y2: this.height })));
-    }
-    return ticks;
+      const text = el6("svg:text", { x, y: 12, "text-anchor": anchor }, seconds3(at));
+      return el6("svg:g", { class: "time" }, text, el6("svg:line", { x1: x, x2: x, y1: top - 5, y2: this.height }));
+    });
   }
   plot() {
     const { traffic, story, path, current } = this.scene;
     const storyMessages = story.flatMap((line) => line.message ?? []);
-    return el5(
+    return el6(
       "svg:g",
       { "clip-path": "url(#plot-area)", class: traffic.messages.length > crowded && "crowded" },
       traffic.down.map(({ host, from, to }) => this.downtime(host, from, to)),
@@ -290,8 +321,8 @@ var Diagram = class {
     const { hosts, interval } = this.scene;
     const x = this.x(Math.max(from, interval.from));
     const width = this.x(Math.min(to, interval.to)) - x;
-    const title = el5("svg:title", {}, `host ${host} is down from ${seconds3(from)} to ${seconds3(to)}`);
-    return hosts.includes(host) && width >= 0 && el5("svg:rect", { class: "down", x, y: this.y(host) - 4, width, height: 8 }, title);
+    const title = el6("svg:title", {}, `host ${host} is down from ${seconds3(from)} to ${seconds3(to)}`);
+    return hosts.includes(host) && width >= 0 && el6("svg:rect", { class: "down", x, y: this.y(host) - 4, width, height: 8 }, title);
   }
   arrow(message, role) {
     const { from, to, sent, lost } = message;
@@ -302,60 +333,86 @@ var Diagram = class {
     if (!isVisible) return false;
     const [x1, y1] = [this.x(sent), this.y(from.host)];
     const [x2, y2] = lost ? [x1 + lostLength, (y1 + this.y(to.host)) / 2] : [this.x(arrival2), this.y(to.host)];
-    const fate = lost ? "; it never arrives" : hasArrived ? `, received at ${seconds3(to.at)}` : "";
+    const fate = lost ? `; ${message.fate}` : hasArrived ? `, received at ${seconds3(to.at)}` : "";
     const departure = from.n > 0 ? `, sent at ${seconds3(sent)}` : "";
-    return el5(
+    return el6(
       "svg:g",
       { class: `message ${role}${lost ? " lost" : ""}`, "data-address": stepAddress(hasArrived ? to : from) },
-      el5("svg:title", {}, `${message.kind}, ${count3(message.size)} B, from host ${from.host} to host ${to.host}${departure}${fate}`),
-      el5("svg:line", { class: "target", x1, y1, x2, y2 }),
-      el5("svg:line", { x1, y1, x2, y2, "marker-end": !lost && "url(#arrowhead)" }),
-      lost && el5("svg:path", { d: `M${x2 - 3} ${y2 - 3}l6 6m0 -6l-6 6` })
+      el6("svg:title", {}, `${message.kind}, ${count3(message.size)} B, from host ${from.host} to host ${to.host}${departure}${fate}`),
+      el6("svg:line", { class: "target", x1, y1, x2, y2 }),
+      el6("svg:line", { x1, y1, x2, y2, "marker-end": !lost && "url(#arrowhead)" }),
+      lost && el6("svg:path", { d: `M${x2 - 3} ${y2 - 3}l6 6m0 -6l-6 6` })
     );
   }
   cursor() {
     const { selected, interval } = this.scene;
     const x = this.x(selected.at);
     const isVisible = selected.at >= interval.from && selected.at <= interval.to;
-    return isVisible && el5("svg:line", { class: "cursor", x1: x, x2: x, y1: top - 5, y2: this.height });
+    return isVisible && el6("svg:line", { class: "cursor", x1: x, x2: x, y1: top - 5, y2: this.height });
   }
   signing(host, at, address, op) {
-    const title = el5("svg:title", {}, `host ${host} signs operation ${op.slice(0, 12)} at ${seconds3(at)}`);
-    return this.shows(host, at) && el5("svg:path", { class: "signing", d: `M${this.x(at)} ${this.y(host) - 5}l5 5l-5 5l-5 -5z`, "data-address": address }, title);
+    const title = el6("svg:title", {}, `host ${host} signs operation ${op.slice(0, 12)} at ${seconds3(at)}`);
+    return this.shows(host, at) && el6("svg:path", { class: "signing", d: `M${this.x(at)} ${this.y(host) - 5}l5 5l-5 5l-5 -5z`, "data-address": address }, title);
   }
-  /** Numbers the lines of the explanation. A number that would cover another one moves to its right. */
+  /** Numbers the lines of the explanation at their times. Lines whose numbers would cover each other share a badge. */
   badges() {
-    const nextFree = /* @__PURE__ */ new Map();
-    return this.scene.story.flatMap(({ at, step, text, mark, end }, i) => {
-      if (!this.shows(step.host, at)) return [];
-      const x = Math.max(this.x(at), nextFree.get(step.host) ?? 0);
-      const y = this.y(step.host);
-      nextFree.set(step.host, x + 2 * badgeRadius);
-      return el5(
-        "svg:g",
-        { class: mark || end ? "number marked" : "number", "data-address": stepAddress(step) },
-        el5("svg:title", {}, `host ${step.host} ${text.map((part) => part.text).join("")}`),
-        el5("svg:circle", { cx: x, cy: y, r: badgeRadius }),
-        el5("svg:text", { x, y: y + 3.5, "text-anchor": "middle" }, i + 1)
-      );
+    const { story, hosts } = this.scene;
+    return hosts.flatMap((host) => {
+      const shown = [...story.keys()].filter((i) => story[i].step.host === host && this.shows(host, story[i].at));
+      const badges = [];
+      for (const i of shown.sort((a, b) => story[a].at - story[b].at)) {
+        let badge = this.layOutBadge([i]);
+        for (let last = badges.at(-1); last && last.right > badge.left; last = badges.at(-1)) {
+          badges.pop();
+          badge = this.layOutBadge([...last.lines, ...badge.lines]);
+        }
+        badges.push(badge);
+      }
+      return badges.map((badge) => this.badge(badge, this.y(host)));
     });
   }
+  /** Returns a badge that spans the times of some lines, and has room for their numbers. */
+  layOutBadge(lines) {
+    const places = lines.map((i) => this.x(this.scene.story[i].at));
+    const [first, last] = [Math.min(...places), Math.max(...places)];
+    const label = numbersLabel(lines.map((i) => i + 1));
+    const width = Math.max(last - first + 2 * badgeRadius, label.length * digitWidth + 6);
+    const start = Math.min(Math.max((first + last - width) / 2, left - badgeRadius), left + this.plotWidth + right - width);
+    return { lines, label, left: start, right: start + width };
+  }
+  badge(badge, y) {
+    const { story } = this.scene;
+    const lines = badge.lines.map((i) => story[i]);
+    const titles = badge.lines.map((i) => `${i + 1}. ${seconds3(story[i].at)}, host ${story[i].step.host} ${story[i].text.map((part) => part.text).join("")}`);
+    return el6(
+      "svg:g",
+      { class: lines.some(({ mark, end }) => mark || end) ? "number marked" : "number", "data-address": stepAddress(lines[0].step) },
+      el6("svg:title", {}, titles.join("\n")),
+      el6("svg:rect", { x: badge.left, y: y - badgeRadius, width: badge.right - badge.left, height: 2 * badgeRadius, rx: badgeRadius }),
+      el6("svg:text", { x: (badge.left + badge.right) / 2, y: y + 3.5, "text-anchor": "middle" }, badge.label)
+    );
+  }
 };
+function numbersLabel(numbers) {
+  const [first, last] = [Math.min(...numbers), Math.max(...numbers)];
+  if (first === last) return String(first);
+  if (last - first + 1 === numbers.length) return `${first}\u2013${last}`;
+  return numbers.length === 2 ? `${first},${last}` : `${first}\u2026${last}`;
+}
 
 // scenarios/view/src/lanes.ts
-import { $ as $3, count as count4, el as el6, hosts as parseHosts, instant as instant2, plural as plural3, seconds as seconds4 } from "./dom.js";
+import { $ as $3, count as count4, el as el7, hosts as parseHosts, instant as instant2, plural as plural3, seconds as seconds4 } from "./dom.js";
 var defaultSpan = 4e8;
 var leastSpan = 1e4;
 var maxDefaultLanes = 32;
 var maxLanes = 48;
 var maxHops = 24;
-var leastDrag = 6;
 var noTraffic = { messages: [], signings: [], down: [] };
 var LanesPanel = class {
   constructor(run) {
     this.run = run;
     this.interval = this.within(0, defaultSpan);
-    this.kind.append(...run.packet_kinds.map((kind) => el6("option", {}, kind)));
+    this.kind.append(...run.packet_kinds.map((kind) => el7("option", {}, kind)));
     this.kind.addEventListener("change", () => void this.update());
     $3("zoom-in").addEventListener("click", () => this.zoom(1 / 2));
     $3("zoom-out").addEventListener("click", () => this.zoom(2));
@@ -377,6 +434,8 @@ var LanesPanel = class {
   loaded = "";
   // the parameters of the latest request
   diagram;
+  fitted = [];
+  // the times of fitLatest, until the interval is drawn or changes otherwise
   box = $3("lanes");
   status = $3("lanes-status");
   kind = $3("lanes-kind");
@@ -405,6 +464,23 @@ var LanesPanel = class {
     this.interval = this.within(first - margin, last - first + 2 * margin);
     this.moment = moment;
     this.hosts = [];
+    this.fitted = [];
+  }
+  /** Is `fit` for as many of the latest times as the diagram can show with their messages. */
+  fitLatest(times) {
+    this.fit(times);
+    this.fitted = times;
+  }
+  /** Drops the earlier half of the fitted interval, and reports whether there was one to drop. */
+  narrow() {
+    const span = this.interval.to - this.interval.from;
+    if (this.fitted.length === 0 || span <= leastSpan) return false;
+    const [first, last] = [Math.min(...this.fitted), Math.max(...this.fitted)];
+    const later = this.fitted.filter((at) => at >= (first + last) / 2);
+    this.fit(later, this.moment);
+    this.fitted = later;
+    if (first === last) this.interval = this.within(last - span / 4, span / 2);
+    return true;
   }
   /** Returns the interval of a length that begins as close to `from` as the run allows. */
   within(from, span) {
@@ -423,6 +499,7 @@ var LanesPanel = class {
     this.setInterval(from + (to - from) * share, to - from);
   }
   setInterval(from, span) {
+    this.fitted = [];
     this.interval = this.within(from, span);
     void this.update();
   }
@@ -435,8 +512,8 @@ var LanesPanel = class {
     else this.pan(event.deltaX / this.box.clientWidth);
   }
   position(event) {
-    const { left: left2, top: top2 } = this.box.getBoundingClientRect();
-    return { x: event.clientX - left2, y: event.clientY - top2 + this.box.scrollTop };
+    const { left: left3, top: top3 } = this.box.getBoundingClientRect();
+    return { x: event.clientX - left3, y: event.clientY - top3 + this.box.scrollTop };
   }
   /** A drag zooms to its interval. A click goes to the step under the pointer, or else to that host and time. */
   onPointerDown(down) {
@@ -444,26 +521,12 @@ var LanesPanel = class {
     if (down.button !== 0 || !diagram || !(down.target instanceof SVGElement)) return;
     const start = this.position(down);
     const address = down.target.closest("[data-address]")?.getAttribute("data-address");
-    const selection = el6("svg:rect", { class: "selection", height: "100%" });
-    const listeners = new AbortController();
-    const listen = (type, handle) => addEventListener(type, (event) => handle(this.position(event).x), { signal: listeners.signal });
-    const end = () => {
-      listeners.abort();
-      selection.remove();
-    };
-    listen("pointercancel", end);
-    listen("pointermove", (x) => {
-      selection.setAttribute("x", String(Math.min(x, start.x)));
-      selection.setAttribute("width", String(Math.abs(x - start.x)));
-      diagram.svg.append(selection);
-    });
-    listen("pointerup", (x) => {
-      end();
-      const [first, second] = [diagram.timeAt(start.x), diagram.timeAt(x)];
+    followDrag(down, this.box, diagram, (dragged) => {
       const host = diagram.hostAt(start.y);
-      if (Math.abs(x - start.x) >= leastDrag) this.setInterval(Math.min(first, second), Math.abs(second - first));
+      const at = diagram.timeAt(start.x);
+      if (dragged) this.setInterval(dragged.from, dragged.to - dragged.from);
       else if (address) location.hash = address;
-      else if (host) location.hash = stepAddress({ host, at: diagram.isName(x) ? this.moment?.at ?? first : first });
+      else if (host) location.hash = stepAddress({ host, at: diagram.isName(start.x) ? this.moment?.at ?? at : at });
     });
   }
   chooseHosts(input) {
@@ -507,6 +570,12 @@ var LanesPanel = class {
     this.loaded = JSON.stringify(parameters);
     const traffic = await this.loader.load(parameters);
     if (!traffic) return;
+    const isCurrent = from === this.interval.from && to === this.interval.to;
+    if (isCurrent && traffic.too_many && this.narrow()) {
+      this.loaded = "";
+      return this.update();
+    }
+    if (isCurrent) this.fitted = [];
     this.traffic = traffic;
     const messages = traffic.too_many ? "Too many messages to draw" : plural3(traffic.messages.length, "message");
     const lanes = this.hosts.length < this.run.nodes ? `${count4(this.hosts.length)} of ${count4(this.run.nodes)} hosts` : "all hosts";
@@ -524,8 +593,229 @@ var LanesPanel = class {
   }
 };
 
+// scenarios/view/src/link_load.ts
+import { $ as $4, count as count5, el as el9, fold as fold2, instant as instant3, plural as plural4, seconds as seconds6, table as table2 } from "./dom.js";
+
+// scenarios/view/src/link_plot.ts
+import { el as el8, seconds as seconds5 } from "./dom.js";
+var left2 = 68;
+var right2 = 10;
+var top2 = 16;
+var titleHeight = 17;
+var plotHeight = 38;
+var rowHeight = titleHeight + plotHeight;
+var mostHeadroom = 10;
+function withPrefix(value, unit) {
+  const prefixes = ["", "k", "M", "G", "T"];
+  let scaled = value;
+  while (scaled >= 999.5 && prefixes.length > 1) {
+    scaled /= 1e3;
+    prefixes.shift();
+  }
+  return `${Number(scaled.toPrecision(3))} ${prefixes[0]}${unit}`;
+}
+var bytes = (value) => withPrefix(Math.round(value), "B");
+var bits = (value) => withPrefix(Math.round(value), "bit/s");
+var delay = (ns) => ns < 1e9 ? `${Math.round(ns / 1e6)} ms` : `${(ns / 1e9).toFixed(1)} s`;
+function peak(points, value) {
+  return Math.max(0, ...points.map(value));
+}
+function rowsOf(name, points) {
+  const peakThroughput = peak(points, (point) => point.throughput);
+  const rateOnScale = peak(points, ({ rate }) => rate <= mostHeadroom * peakThroughput ? rate : 0);
+  const throughput = {
+    points,
+    title: `${name} throughput`,
+    read: (point) => `${bits(point.throughput)} of ${point.rate > 0 ? bits(point.rate) : "an unlimited rate"}`,
+    area: { value: (point) => point.throughput, role: "throughput" },
+    line: { value: (point) => point.rate, role: "rate" },
+    most: Math.max(peakThroughput, rateOnScale),
+    format: bits
+  };
+  const queue = {
+    points,
+    title: `${name} queue`,
+    read: (point) => `${bytes(point.queued)}, for ${delay(point.delay)}` + (point.unsent > 0 ? `; ${bytes(point.unsent)} in send buffers` : ""),
+    area: { value: (point) => point.queued, role: "queued" },
+    line: { value: (point) => point.unsent, role: "unsent" },
+    most: peak(points, (point) => Math.max(point.queued, point.unsent)),
+    format: bytes
+  };
+  return [throughput, queue];
+}
+var LinkPlot = class {
+  constructor(links, interval, selected, width) {
+    this.interval = interval;
+    this.selected = selected;
+    const rows = [...rowsOf("Downlink", links.down.points), ...rowsOf("Uplink", links.up.points)];
+    this.plotWidth = width - left2 - right2;
+    this.height = top2 + rows.length * rowHeight + 2;
+    const label = `Throughput and queues from ${seconds5(interval.from)} to ${seconds5(interval.to)}. The text below describes them.`;
+    const drawn = rows.map((row, i) => this.row(row, top2 + i * rowHeight));
+    this.svg = el8("svg:svg", { width, height: this.height, role: "img", "aria-label": label }, this.axis(), this.cursor(), drawn);
+  }
+  interval;
+  selected;
+  svg;
+  plotWidth;
+  height;
+  /** Returns the time at a distance from the plot's left edge. */
+  timeAt(x) {
+    const { from, to } = this.interval;
+    return Math.round(from + Math.min(1, Math.max(0, (x - left2) / this.plotWidth)) * (to - from));
+  }
+  x(at) {
+    const { from, to } = this.interval;
+    return left2 + this.plotWidth * (at - from) / Math.max(to - from, 1);
+  }
+  showsSelected() {
+    return this.selected >= this.interval.from && this.selected <= this.interval.to;
+  }
+  axis() {
+    return tickTimes(this.interval, this.plotWidth).map((at) => {
+      const x = this.x(at);
+      const text = el8("svg:text", { x, y: 11, "text-anchor": x > left2 + this.plotWidth - 25 ? "end" : "middle" }, seconds5(at));
+      return el8("svg:g", { class: "time" }, text, el8("svg:line", { x1: x, x2: x, y1: top2 - 2, y2: this.height }));
+    });
+  }
+  cursor() {
+    const x = this.x(this.selected);
+    return this.showsSelected() && el8("svg:line", { class: "cursor", x1: x, x2: x, y1: top2 - 2, y2: this.height });
+  }
+  row(row, y) {
+    const { points, area, line, most } = row;
+    const bottom = y + rowHeight;
+    const yOf = (value) => (bottom - plotHeight * value / Math.max(most, 1)).toFixed(1);
+    const endOf = (i) => this.x(points[i + 1]?.at ?? this.interval.to).toFixed(1);
+    const areaPath = points.map((point, i) => `V${yOf(area.value(point))}H${endOf(i)}`).join("");
+    const isDrawn = (point) => point !== void 0 && line.value(point) > 0 && line.value(point) <= most;
+    const linePath = points.map((point, i) => {
+      const start = isDrawn(points[i - 1]) ? "V" : `M${this.x(point.at).toFixed(1)} `;
+      return isDrawn(point) ? `${start}${yOf(line.value(point))}H${endOf(i)}` : "";
+    });
+    const current = this.showsSelected() ? points.findLast((point) => point.at <= this.selected) : void 0;
+    return el8(
+      "svg:g",
+      { class: "link-row" },
+      el8("svg:path", { class: area.role, d: `M${left2} ${bottom}${areaPath}V${bottom}Z` }),
+      el8("svg:path", { class: line.role, d: linePath.join("") }),
+      el8("svg:line", { class: "base", x1: left2, x2: left2 + this.plotWidth, y1: bottom, y2: bottom }),
+      el8("svg:text", { x: left2 - 4, y: bottom - plotHeight + 8, "text-anchor": "end" }, row.format(most)),
+      el8("svg:text", { class: "title", x: left2 + 4, y: y + titleHeight - 4 }, row.title),
+      current && el8("svg:text", { class: "reading", x: left2 + this.plotWidth, y: y + titleHeight - 4, "text-anchor": "end" }, row.read(current))
+    );
+  }
+};
+
+// scenarios/view/src/link_load.ts
+var leastSpan2 = 1e6;
+var LinksPanel = class {
+  constructor(run) {
+    this.run = run;
+    this.interval = { from: 0, to: run.end };
+    $4("link-zoom-in").addEventListener("click", () => this.zoom(1 / 2));
+    $4("link-zoom-out").addEventListener("click", () => this.zoom(2));
+    $4("link-whole").addEventListener("click", () => this.setInterval({ from: 0, to: run.end }));
+    this.box.addEventListener("pointerdown", (event) => this.onPointerDown(event));
+    new ResizeObserver(() => this.draw()).observe(this.box);
+  }
+  run;
+  interval;
+  moment;
+  requested = "";
+  // the parameters of the latest request
+  loaded;
+  plot;
+  box = $4("link-plot");
+  status = $4("link-status");
+  details = $4("link-details");
+  loader = new Loader("links", this.details);
+  show(moment) {
+    this.moment = moment;
+    void this.update();
+  }
+  /** Scales the interval around the selected time. */
+  zoom(factor) {
+    const span = Math.min(this.run.end, Math.round((this.interval.to - this.interval.from) * factor));
+    const from = Math.round(Math.max(0, Math.min((this.moment?.at ?? 0) - span / 2, this.run.end - span)));
+    this.setInterval({ from, to: from + span });
+  }
+  setInterval(interval) {
+    if (interval.to - interval.from >= leastSpan2) this.interval = interval;
+    void this.update();
+  }
+  /** A drag zooms to its interval, and a click goes to its time. */
+  onPointerDown(down) {
+    const { plot, loaded } = this;
+    if (down.button !== 0 || !plot || !loaded) return;
+    const at = plot.timeAt(down.clientX - this.box.getBoundingClientRect().left);
+    followDrag(down, this.box, plot, (dragged) => {
+      if (dragged) this.setInterval(dragged);
+      else location.hash = stepAddress({ host: loaded.host, at });
+    });
+  }
+  async update() {
+    const { interval } = this;
+    const host = this.moment?.host?.host ?? this.moment?.asleep;
+    $4("link-load").hidden = host === void 0;
+    $4("nolinks").hidden = host !== void 0;
+    if (host === void 0) return;
+    this.draw();
+    const parameters = { host, from: instant3(interval.from), to: instant3(interval.to) };
+    if (this.requested === JSON.stringify(parameters)) return;
+    this.requested = JSON.stringify(parameters);
+    const links = await this.loader.load(parameters);
+    if (!links) return;
+    this.loaded = { host, interval, links };
+    this.status.textContent = `Host ${host}, from ${seconds6(interval.from)} to ${seconds6(interval.to)}`;
+    replaceContent(this.details, describeLink(links.down, "downlink", "sender"), describeLink(links.up, "uplink", "receiver"), losses(this.loaded), disconnects(this.loaded));
+    this.draw();
+  }
+  draw() {
+    const { loaded, moment, box } = this;
+    if (!loaded || !moment || box.clientWidth === 0) return;
+    this.plot = new LinkPlot(loaded.links, loaded.interval, moment.at, box.clientWidth);
+    box.replaceChildren(this.plot.svg);
+  }
+};
+function describeLink({ summary, kinds, peers }, name, peerRole) {
+  const sentence = el9("p", { class: "link-summary" }, `${summary[0].toUpperCase()}${summary.slice(1)}.`);
+  if (kinds.length === 0) return [sentence];
+  const caption = "By kind. Repeats are operations and chunks that the receiver had been sent before";
+  return [sentence, fold2(name, false, `What the ${name} carried`, shareTable(caption, "kind", kinds), shareTable(`By ${peerRole}`, peerRole, peers))];
+}
+function shareTable(caption, first, rows) {
+  const parts = (row) => [row.fresh, row.repeats, row.retransmitted, row.headers, row.acks];
+  const sum = (values) => values.reduce((a, b) => a + b, 0);
+  const total = sum(rows.flatMap(parts));
+  const cells = (row) => [row.name, `${(100 * sum(parts(row)) / total).toFixed(1)} %`, ...parts(row).map((value) => value >= 0.5 ? bytes(value) : "")];
+  const columns = ["share", "fresh", "repeats", "resent", "headers", "acks"].map((title) => [title, "n"]);
+  const body = rows.map((row) => ({ cells: cells(row) }));
+  return table2(caption, [[first], ...columns], body);
+}
+function timeLink(host, at) {
+  return el9("a", { href: stepAddress({ host, at }) }, seconds6(at));
+}
+function losses({ host, links }) {
+  const total = links.losses.reduce((sum, group) => sum + group.packets, 0);
+  if (total === 0) return el9("p", {}, "No packet was lost.");
+  const rows = links.losses.map(({ why, packets, retried, first, last }) => ({
+    cells: [why, count5(packets), count5(retried), timeLink(host, first), timeLink(host, last)]
+  }));
+  const columns = [["why", "wrap"], ["packets", "n"], ["retried", "n"], ["first", "n"], ["last", "n"]];
+  return fold2("losses", true, plural4(total, "lost packet"), table2(`From or to host ${host}`, columns, rows));
+}
+function disconnects({ host, links }) {
+  const { disconnects: list, more = 0 } = links;
+  if (list.length === 0) return el9("p", {}, "No connection was lost.");
+  const rows = list.map(({ at, peer, why }) => ({ cells: [timeLink(host, at), peer, why] }));
+  const caption = more > 0 ? `The first ${count5(list.length)}; zoom in for the others` : `Without those that host ${host} closed itself`;
+  const title = plural4(list.length + more, "lost connection or failed dial", "lost connections or failed dials");
+  return fold2("disconnects", true, title, table2(caption, [["time"], ["peer", "n"], ["why", "wrap"]], rows));
+}
+
 // scenarios/view/src/operation.ts
-import { $ as $4, count as count5, el as el7, fold as fold2, plural as plural4, seconds as seconds5, table as table2 } from "./dom.js";
+import { $ as $5, count as count6, el as el10, fold as fold3, plural as plural5, seconds as seconds7, table as table3 } from "./dom.js";
 var maxHostsNamed = 24;
 var firstRows = 60;
 var stateNames = {
@@ -534,6 +824,7 @@ var stateNames = {
   buffered: "buffered until a parent arrives",
   refused: "refused",
   evicted: "evicted from the buffer",
+  unsaved: "evicted from disk, and still in memory",
   down: "had it until the host went down",
   restarted: "not applied since a restart"
 };
@@ -542,7 +833,11 @@ function changeAt(holder, at) {
 }
 function hasIt(holder, at) {
   const state = changeAt(holder, at)?.state;
-  return state === "signed" || state === "applied";
+  return state === "signed" || state === "applied" || state === "unsaved";
+}
+function evictionBehind(holder, at) {
+  const last = holder.changes.findLast((change) => change.at <= at && change.state !== "down" && change.state !== "restarted");
+  return last?.state === "unsaved" && !hasIt(holder, at) ? last : void 0;
 }
 function describeState(holder, at) {
   const change = changeAt(holder, at);
@@ -571,7 +866,7 @@ var OperationPanel = class {
   operation;
   holders = /* @__PURE__ */ new Map();
   showsAllHosts = false;
-  box = $4("operation");
+  box = $5("operation");
   loader = new Loader("operation", this.box);
   /** Loads the operation whose id begins with `id`, or closes the panel's operation for "". */
   async open(id) {
@@ -581,7 +876,7 @@ var OperationPanel = class {
     this.showsAllHosts = false;
     this.loader.cancel();
     const hint = "Click an operation's id anywhere on the page, or enter its first digits.";
-    replaceContent(this.box, el7("p", { class: "quiet" }, id ? "Following the operation\u2026" : hint));
+    replaceContent(this.box, el10("p", { class: "quiet" }, id ? "Following the operation\u2026" : hint));
     const operation = id ? await this.loader.load({ op: id }) : void 0;
     if (!operation) return;
     this.operation = operation;
@@ -590,24 +885,25 @@ var OperationPanel = class {
   show(moment) {
     const { operation } = this;
     if (!operation) return;
-    const button = el7("button", { type: "button" }, "Show its path among the messages");
+    const button = el10("button", { type: "button" }, "Show its path among the messages");
     button.addEventListener("click", this.showPath);
     const selected = moment.host?.host ?? 0;
     replaceContent(
       this.box,
-      el7("h3", { title: operation.id }, `Operation ${operation.id.slice(0, 12)} `, operation.kind && el7("small", {}, operation.kind)),
-      el7("p", { class: "origin" }, this.origin(operation)),
-      this.coverage(operation, moment.at, `At ${seconds5(moment.at)}`),
+      el10("h3", { title: operation.id }, `Operation ${operation.id.slice(0, 12)} `, operation.kind && el10("small", {}, operation.kind)),
+      el10("p", { class: "origin" }, this.origin(operation)),
+      this.evictions(operation),
+      this.coverage(operation, moment.at, `At ${seconds7(moment.at)}`),
       moment.at < this.run.end && this.coverage(operation, this.run.end, "At the end of the run"),
       this.path(selected),
-      el7("p", {}, button),
-      fold2("operation content", true, "Content", fieldList(operation.fields)),
+      el10("p", {}, button),
+      fold3("operation content", true, "Content", fieldList(operation.fields)),
       this.hostTable(operation, moment.at, selected),
       operation.hosts.length > firstRows && !this.showsAllHosts && this.allHostsButton(operation, moment)
     );
   }
   allHostsButton({ hosts }, moment) {
-    const button = el7("button", { type: "button" }, `Show all ${count5(hosts.length)} hosts`);
+    const button = el10("button", { type: "button" }, `Show all ${count6(hosts.length)} hosts`);
     button.addEventListener("click", () => {
       this.showsAllHosts = true;
       this.show(moment);
@@ -615,9 +911,16 @@ var OperationPanel = class {
     return button;
   }
   origin({ signed, first_sent: sent }) {
-    if (signed) return stepLink(signed, `Signed by ${hostName(this.run, signed.host)} at ${seconds5(signed.at)}`);
+    if (signed) return stepLink(signed, `Signed by ${hostName(this.run, signed.host)} at ${seconds7(signed.at)}`);
     if (!sent) return "No host reported signing it in this run.";
-    return [stepLink(sent, `First sent by ${hostName(this.run, sent.host)} at ${seconds5(sent.at)}`), ". No host reported signing it."];
+    return [stepLink(sent, `First sent by ${hostName(this.run, sent.host)} at ${seconds7(sent.at)}`), ". No host reported signing it."];
+  }
+  /** Links to each host's last eviction of the operation from its disk. */
+  evictions({ hosts }) {
+    const all = hosts.flatMap(({ changes }) => changes.findLast((change) => change.state === "unsaved") ?? []);
+    const links = all.slice(0, maxHostsNamed).map(({ step }, i) => [i > 0 && ", ", stepLink(step, `host ${step.host} at ${seconds7(step.at)}`)]);
+    const more = all.length - maxHostsNamed;
+    return all.length > 0 && el10("p", { class: "evictions" }, "Evicted from disk by ", links, more > 0 && ` and ${count6(more)} more`, ".");
   }
   /** Says how many hosts have the operation at a time, and names the others by their state. */
   coverage({ hosts }, at, when) {
@@ -628,15 +931,15 @@ var OperationPanel = class {
       if (!groups.has(state)) groups.set(state, []);
       groups.get(state)?.push(holder.host);
     }
-    const items = [...groups].map(([state, numbers]) => el7("li", {}, `${state}: `, hostLinks(numbers, at)));
-    const summary = `${when}, ${count5(hosts.length - lacking.length)} of ${plural4(hosts.length, "host")} have it.`;
-    return el7("div", { class: "coverage" }, el7("p", {}, summary), items.length > 0 && el7("ul", {}, items));
+    const items = [...groups].map(([state, numbers]) => el10("li", {}, `${state}: `, hostLinks(numbers, at)));
+    const summary = `${when}, ${count6(hosts.length - lacking.length)} of ${plural5(hosts.length, "host")} have it.`;
+    return el10("div", { class: "coverage" }, el10("p", {}, summary), items.length > 0 && el10("ul", {}, items));
   }
   path(host) {
     const path = pathTo(this.holders, host);
     if (path.length === 0) return false;
-    const hops = path.map(({ to, kind }) => [" \u2192 ", stepLink(to, `host ${to.host}`), ` (${kind}, ${seconds5(to.at)})`]);
-    return el7("p", { class: "path" }, `Its path to host ${host}: `, sender(path[0]), hops);
+    const hops = path.map(({ to, kind }) => [" \u2192 ", stepLink(to, `host ${to.host}`), ` (${kind}, ${seconds7(to.at)})`]);
+    return el10("p", { class: "path" }, `Its path to host ${host}: `, sender(path[0]), hops);
   }
   hostTable({ hosts }, at, selected) {
     const shown = hosts.filter((holder, i) => this.showsAllHosts || i < firstRows || holder.host === selected);
@@ -644,18 +947,19 @@ var OperationPanel = class {
       const { host, received } = holder;
       const change = changeAt(holder, at);
       const state = describeState(holder, at);
+      const eviction = evictionBehind(holder, at);
       const hops = pathTo(this.holders, host).length;
       const cells = [
         hostName(this.run, host),
-        received ? stepLink(received.to, seconds5(received.to.at)) : "",
+        received ? stepLink(received.to, seconds7(received.to.at)) : "",
         received ? [sender(received), ` (${received.kind})`] : "",
         hops > 0 ? hops : "",
-        change ? stepLink(change.step, state) : state
+        [eviction && [stepLink(eviction.step, "evicted from disk"), "; "], change ? stepLink(change.step, state) : state]
       ];
       return { cells, current: host === selected };
     });
-    const columns = [["host"], ["first received"], ["from"], ["hops", "n"], [`at ${seconds5(at)}`, "wrap"]];
-    return table2("Its way through the network, in the order of arrival", columns, rows);
+    const columns = [["host"], ["first received"], ["from"], ["hops", "n"], [`at ${seconds7(at)}`, "wrap"]];
+    return table3("Its way through the network, in the order of arrival", columns, rows);
   }
 };
 function sender({ from }) {
@@ -663,55 +967,63 @@ function sender({ from }) {
   return from.n > 0 ? stepLink(from, `host ${from.host}`) : `host ${from.host}`;
 }
 function hostLinks(numbers, at) {
-  const links = numbers.slice(0, maxHostsNamed).map((host, i) => [i > 0 && ", ", el7("a", { href: stepAddress({ host, at }) }, host)]);
+  const links = numbers.slice(0, maxHostsNamed).map((host, i) => [i > 0 && ", ", el10("a", { href: stepAddress({ host, at }) }, host)]);
   const more = numbers.length - maxHostsNamed;
-  return [numbers.length === 1 ? "host " : "hosts ", links, more > 0 && ` and ${count5(more)} more`];
+  return [numbers.length === 1 ? "host " : "hosts ", links, more > 0 && ` and ${count6(more)} more`];
 }
 
 // scenarios/view/src/step.ts
-import { count as count6, el as el8, fold as fold3, plural as plural5, seconds as seconds6 } from "./dom.js";
+import { count as count7, el as el11, fold as fold4, plural as plural6, seconds as seconds8 } from "./dom.js";
 function describeStep(host) {
-  const title = el8("span", {}, "Effects of this step ", el8("small", {}, plural5(host.effects.length, "effect")));
+  const title = el11("span", {}, "Effects of this step ", el11("small", {}, plural6(host.effects.length, "effect")));
   return [
     host.packet && receivedPacket(host.packet),
-    fold3("effects", true, title, el8("ol", { class: "effects" }, host.effects.map(effectItem))),
-    el8("p", { class: "step-actions" }, el8("a", { href: "#tab=compare&with=before" }, "Compare the state before and after this step"))
+    fold4("effects", true, title, el11("ol", { class: "effects" }, host.effects.map(effectItem))),
+    el11("p", { class: "step-actions" }, el11("a", { href: "#tab=compare&with=before" }, "Compare the state before and after this step"))
   ];
 }
 function receivedPacket(packet) {
   const { from, to } = packet;
   const transit = ((to.at - packet.sent) / 1e6).toFixed(1);
-  const origin = from.n > 0 ? [stepLink(from, `Sent by host ${from.host} in step ${count6(from.n)}`), ` at ${seconds6(packet.sent)}, ${transit} ms earlier.`] : "No recorded step sent these bytes.";
-  const title = el8("span", {}, "Received packet ", el8("small", {}, `${packet.kind}, ${count6(packet.size)} B`));
-  return fold3("packet", true, title, el8("div", { class: "packet" }, el8("p", {}, origin), fieldList(packet.fields)));
+  const origin = from.n > 0 ? [stepLink(from, `Sent by host ${from.host} in step ${count7(from.n)}`), ` at ${seconds8(packet.sent)}, ${transit} ms earlier.`] : "No recorded step sent these bytes.";
+  const title = el11("span", {}, "Received packet ", el11("small", {}, `${packet.kind}, ${count7(packet.size)} B`));
+  return fold4("packet", true, title, el11("div", { class: "packet" }, el11("p", {}, origin), waits(packet), fieldList(packet.fields)));
+}
+function waits(packet) {
+  return packet.waits !== void 0 && el11("p", {}, `${packet.waits} `, el11("a", { href: "#tab=links" }, "Show this host's links"));
 }
 function effectItem(effect, index) {
   const { packet } = effect;
-  if (!effect.carried) return el8("li", {}, el8("span", { class: "not" }, linked(effect.linked)), " (not executed: the host crashed)");
-  if (!packet) return el8("li", {}, linked(effect.linked));
-  const summary = packet.to.host > 0 ? `send ${packet.kind} to host ${packet.to.host}, ${count6(packet.size)} B` : effect.linked.map((part) => part.text);
-  return el8("li", { class: "send" }, fold3(`send ${index}`, false, summary, fieldList(packet.fields)), arrival(packet));
+  if (!effect.carried) return el11("li", {}, el11("span", { class: "not" }, linked(effect.linked)), " (not executed: the host crashed)");
+  if (!packet) return el11("li", {}, linked(effect.linked));
+  const summary = packet.to.host > 0 ? `send ${packet.kind} to host ${packet.to.host}, ${count7(packet.size)} B` : effect.linked.map((part) => part.text);
+  return el11("li", { class: "send" }, fold4(`send ${index}`, false, summary, fieldList(packet.fields)), arrival(packet));
 }
 function arrival(packet) {
-  if (packet.lost) return el8("span", { class: "lost" }, "never arrives");
-  return packet.to.n > 0 && stepLink(packet.to, `arrives at ${seconds6(packet.to.at)}`);
+  if (packet.lost) return el11("span", { class: "lost" }, packet.fate);
+  return packet.to.n > 0 && stepLink(packet.to, `arrives at ${seconds8(packet.to.at)}`);
 }
 
 // scenarios/view/src/panels.ts
-var tabs = ["messages", "operation", "compare", "network", "apps", "verdicts", "search"];
+var tabs = ["messages", "links", "operation", "compare", "network", "apps", "verdicts", "search"];
 var Panels = class {
-  constructor(run) {
+  /** `onStory` gets the time of the last line of each explanation. */
+  constructor(run, onStory) {
     this.run = run;
+    this.onStory = onStory;
     this.cause = new CausePanel(run);
     this.lanes = new LanesPanel(run);
+    this.links = new LinksPanel(run);
     this.operation = new OperationPanel(run, () => this.showPath());
     void this.operation.open("");
-    $5("cause").hidden = !run.explainable;
-    $5("with").max = String(run.nodes);
-    onSubmit("operation-form", () => ({ op: $5("op").value.trim() }));
-    onSubmit("compare-form", () => ({ with: $5("with").value || "before" }));
+    $6("cause").hidden = !run.explainable;
+    $6("tab-links").hidden = run.recording === true;
+    $6("with").max = String(run.nodes);
+    onSubmit("operation-form", () => ({ op: $6("op").value.trim() }));
+    onSubmit("compare-form", () => ({ with: $6("with").value || "before" }));
   }
   run;
+  onStory;
   tab = tabs[0];
   other = "before";
   // what the selected host is compared with
@@ -720,6 +1032,7 @@ var Panels = class {
   explained = Promise.resolve();
   cause;
   lanes;
+  links;
   operation;
   compare = new ComparePanel();
   /** Takes the parameters of an address. `show` must follow. */
@@ -727,12 +1040,17 @@ var Panels = class {
     this.openTab(parameters.get("tab") ?? (parameters.has("app") ? "apps" : this.tab));
     this.other = parameters.get("with") ?? this.other;
     this.checker = parameters.get("checker") ?? this.checker;
-    if (this.run.explainable && !this.cause.shows(this.checker)) this.explained = this.cause.open(this.checker).then(() => this.refresh());
+    if (this.run.explainable && !this.cause.shows(this.checker)) this.explained = this.explain();
     const id = parameters.get("op") ?? this.operation.id;
     if (id !== this.operation.id) {
-      $5("op").value = id;
+      $6("op").value = id;
       void this.operation.open(id).then(() => this.refresh());
     }
+  }
+  async explain() {
+    await this.cause.open(this.checker);
+    this.onStory(Math.max(0, ...this.cause.lines.map((line) => line.at)));
+    this.refresh();
   }
   /** Returns the parameters for the page's address. */
   address() {
@@ -742,8 +1060,8 @@ var Panels = class {
   openTab(tab) {
     this.tab = tabs.includes(tab) ? tab : tabs[0];
     for (const name of tabs) {
-      $5(`panel-${name}`).hidden = name !== this.tab;
-      $5(`tab-${name}`).ariaCurrent = name === this.tab ? "page" : null;
+      $6(`panel-${name}`).hidden = name !== this.tab;
+      $6(`tab-${name}`).ariaCurrent = name === this.tab ? "page" : null;
     }
   }
   /** Waits for the explanation, and returns the step to open the page at. There is none if explain failed. */
@@ -751,10 +1069,10 @@ var Panels = class {
     await this.explained;
     return this.cause.keyStep();
   }
-  /** Fits the diagram to the steps of the explanation, up to one of them. */
+  /** Fits the diagram to the last steps of the explanation, up to one of them. */
   fitCause(last) {
     const times = this.cause.lines.filter(({ step }) => step.n > 0 && step.at <= last.at).flatMap(({ step, message }) => [step.at, message?.sent ?? step.at]);
-    this.lanes.fit(times);
+    this.lanes.fitLatest(times);
   }
   show(moment) {
     this.moment = moment;
@@ -764,6 +1082,7 @@ var Panels = class {
     const { moment } = this;
     if (!moment) return;
     this.cause.show(moment);
+    if (this.tab === "links") this.links.show(moment);
     if (this.tab === "operation") this.operation.show(moment);
     if (this.tab === "compare") void this.compare.show(moment, this.other);
     if (this.tab !== "messages") return;
@@ -780,7 +1099,7 @@ var Panels = class {
   }
 };
 function onSubmit(id, parameters) {
-  $5(id).addEventListener("submit", (event) => {
+  $6(id).addEventListener("submit", (event) => {
     event.preventDefault();
     location.hash = String(new URLSearchParams(parameters()));
   });

@@ -1,37 +1,45 @@
 import {el, seconds, plural} from './dom.js';
 
 const paceTop = 18, paceHigh = 40, lane = 17;
-const activeShare = .8; // the least part of the width for the time before the quiet period
+const activeShare = .8; // the least part of the width for the time that is not compressed
 const tickGap = 70; // the fewest pixels between two times on the axis
 
 // Timeline draws the whole run: its activity, the fault windows, the violations, and the selected time.
-// A long quiet period has a smaller scale than the time before it.
+// A long quiet period has a smaller scale, but only after the violations and the explanation.
 export class Timeline {
   constructor(box, run, go) {
     Object.assign(this, {box, run, go, at: 0});
-    this.compressed = !run.recording && run.calm > 0 && run.calm < run.end * activeShare;
+    this.quiet = run.calm; // where the smaller scale may begin
+    this.spare(Math.max(0, ...run.verdicts.filter(v => v.outcome === 'fail').map(v => v.at)));
     new ResizeObserver(() => this.draw()).observe(box);
+  }
+
+  // spare keeps the full scale up to a time.
+  spare(ns) {
+    this.quiet = Math.max(this.quiet, ns);
+    this.compressed = !this.run.recording && this.quiet > 0 && this.quiet < this.run.end * activeShare;
+    this.draw();
   }
 
   // share returns the position of a time, from 0 to 1.
   share(ns) {
-    const {calm, end} = this.run;
+    const {quiet, run: {end}} = this;
     if (!this.compressed) return end ? ns / end : 0;
-    return ns <= calm ? activeShare * ns / calm : activeShare + (1 - activeShare) * (ns - calm) / (end - calm);
+    return ns <= quiet ? activeShare * ns / quiet : activeShare + (1 - activeShare) * (ns - quiet) / (end - quiet);
   }
 
   // time is the inverse of share.
   time(share) {
-    const {calm, end} = this.run;
+    const {quiet, run: {end}} = this;
     if (!this.compressed) return share * end;
-    return share <= activeShare ? calm * share / activeShare : calm + (end - calm) * (share - activeShare) / (1 - activeShare);
+    return share <= activeShare ? quiet * share / activeShare : quiet + (end - quiet) * (share - activeShare) / (1 - activeShare);
   }
 
   x(ns) { return this.share(ns) * (this.wide - 2) + 1; }
 
   // ticks returns the seconds to mark on the axis. Of a compressed quiet period, it marks only the end.
   ticks() {
-    const last = this.compressed ? this.run.calm : this.run.end;
+    const last = this.compressed ? this.quiet : this.run.end;
     const least = last / 1e9 * tickGap / this.x(last);
     const every = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200].find(s => s >= least) ?? Math.ceil(least / 3600) * 3600;
     const ticks = Array.from({length: Math.floor(last / 1e9 / every) + 1}, (_, i) => i * every);
@@ -46,7 +54,7 @@ export class Timeline {
     const failing = run.verdicts.filter(v => v.outcome === 'fail');
     const lanesTop = paceTop + paceHigh + 6, marksTop = lanesTop + kinds.length * lane + 4;
     const axis = marksTop + failing.length * lane + 4, high = axis + 18;
-    const compressedLabel = width < 500 ? 'compressed' : 'quiet period, compressed';
+    const compressedLabel = width < 500 ? 'compressed' : `compressed after ${+(this.quiet / 1e9).toFixed(1)} s`;
     const svg = el('svg:svg', {viewBox: `0 0 ${width} ${high}`, role: 'img', 'aria-label': this.summary(failing)});
     const defs = el('svg:defs', {}, el('svg:pattern', {id: 'hatch', width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)'},
       el('svg:rect', {width: 6, height: 6, class: 't-hatch', fill: 'var(--fault)'}), el('svg:line', {x1: 0, y1: 0, x2: 0, y2: 6, stroke: 'var(--faultline)', 'stroke-width': 1.2})));
@@ -73,7 +81,7 @@ export class Timeline {
       svg.append(el('svg:text', {x: from, y: y + lane - 6, class: 'name'}, of.length > 1 ? `${kind} ×${of.length}` : kind));
     });
     if (!run.recording && run.calm < run.end) svg.append(el('svg:line', {x1: this.x(run.calm), x2: this.x(run.calm), y1: paceTop, y2: axis, class: 't-calm'}),
-      el('svg:text', {x: width - 8, y: paceTop - 6, class: 'name', 'text-anchor': 'end'}, this.compressed ? compressedLabel : 'quiet period'));
+      el('svg:text', {x: width - 8, y: paceTop - 6, class: 'name', 'text-anchor': 'end'}, this.compressed ? compressedLabel : `quiet period from ${+(run.calm / 1e9).toFixed(1)} s`));
     for (const [i, v] of failing.entries()) {
       const x = this.x(v.at), y = marksTop + i * lane + 8, left = x > width - 160;
       svg.append(el('svg:path', {d: `M${x - 4} ${y - 4}L${x + 4} ${y + 4}M${x + 4} ${y - 4}L${x - 4} ${y + 4}`, class: 't-bad'}),

@@ -56,6 +56,7 @@ function draw(m) {
   $('on').replaceChildren(...on(s.faults));
   $('regions').replaceChildren(table('Hosts by region', [['region'], ['hosts', 'n'], ['up', 'n'], ['down', 'n'], ['Byzantine', 'n'], ['other release', 'n'], ['connections', 'n'], ['blocked', 'n']], network.rows()));
   $('log').replaceChildren(...m.network.last.map(l => el('li', {}, el('time', {}, seconds(l.at)), l.host ? el('a', {href: fragment({at: l.at, host: l.host})}, `host ${l.host}`) : '', ` ${l.text}`)));
+  $('older').hidden = !m.network.older;
   if (h) drawHost(h, network.words(h.host)); else noHost(m.asleep, unrecorded(m.asleep));
   const inApps = $('apps').contains(document.activeElement);
   $('noapps').hidden = Boolean(m.apps);
@@ -205,7 +206,7 @@ async function start() {
   describe();
   timeline = new Timeline($('timeline'), run, at => jump(at));
   network = new Network($('canvas'), $('tip'), run, h => show({at: instant(shown.at), host: h}, true));
-  panels = new Panels(run);
+  panels = new Panels(run, end => { timeline.spare(end); $('slider').value = timeline.share(timeline.at); });
   legend($('legend'));
   setUpSearch(run);
   $('slider').addEventListener('input', () => jump(timeline.time(+$('slider').value)));

@@ -4,6 +4,7 @@ export interface Run {
   end: number;
   nodes: number;
   explainable?: boolean;
+  recording?: boolean;
   packet_kinds: string[];
   hosts: { group: number; absent?: boolean }[];
   groups: { name: string; liar: string }[];
@@ -25,6 +26,7 @@ export interface Message {
   kind: string;
   size: number;
   lost?: boolean;
+  fate?: string;
 }
 
 export type LinkedText = { text: string; op?: string }[];
@@ -37,6 +39,7 @@ export interface Field {
 
 export interface Packet extends Message {
   fields: Field[];
+  waits?: string;
 }
 
 export interface Effect {
@@ -87,7 +90,7 @@ export interface Traffic {
 }
 
 export interface Change {
-  state: "signed" | "applied" | "buffered" | "refused" | "evicted" | "down" | "restarted";
+  state: "signed" | "applied" | "buffered" | "refused" | "evicted" | "unsaved" | "down" | "restarted";
   reason?: string;
   at: number;
   step: Step;
@@ -124,4 +127,38 @@ export interface Comparison {
   left: Side;
   right: Side;
   sections: Difference[];
+}
+
+export interface LinkPoint {
+  at: number;
+  /** In bit/s; 0 is unlimited. */
+  rate: number;
+  throughput: number;
+  queued: number;
+  delay: number;
+  unsent: number;
+}
+
+export interface LinkRow {
+  name: string;
+  fresh: number;
+  repeats: number;
+  retransmitted: number;
+  headers: number;
+  acks: number;
+}
+
+export interface LinkLoad {
+  summary: string;
+  points: LinkPoint[];
+  kinds: LinkRow[];
+  peers: LinkRow[];
+}
+
+export interface HostLinks {
+  down: LinkLoad;
+  up: LinkLoad;
+  losses: { why: string; packets: number; retried: number; first: number; last: number }[];
+  disconnects: { at: number; peer: number; why: string }[];
+  more?: number;
 }

@@ -2,11 +2,7 @@
 import type { Message, Run, StoryLine, Traffic } from "./api.ts";
 import { count, el, plural, seconds } from "./dom.js";
 import { hostName, stepAddress } from "./links.ts";
-
-export interface Interval {
-  from: number;
-  to: number;
-}
+import { type Interval, tickTimes } from "./time_axis.ts";
 
 export interface Scene {
   run: Run;
@@ -21,13 +17,22 @@ export interface Scene {
   selected: { host: number; at: number };
 }
 
+/** The number of one line of the explanation, or the numbers of several. */
+interface Badge {
+  /** Indexes into the story, in the order of time. */
+  lines: number[];
+  label: string;
+  left: number;
+  right: number;
+}
+
 const left = 72;
 const right = 10;
 const top = 22;
 const laneHeights = { least: 13, most: 56 };
-const pixelsPerTick = 90;
 const lostLength = 16;
 const badgeRadius = 7;
+const digitWidth = 7;
 const crowded = 150; // messages; more are drawn fainter
 const kindsWithOperations = ["gossip", "push", "ask", "supply"];
 
@@ -100,18 +105,12 @@ export class Diagram {
   }
 
   private axis(): SVGElement[] {
-    const { from, to } = this.scene.interval;
-    const least = Math.max(1000, ((to - from) * pixelsPerTick) / this.plotWidth);
-    const power = 10 ** Math.floor(Math.log10(least));
-    const every = power * ([1, 2, 5].find((factor) => factor * power >= least) ?? 10);
-    const ticks: SVGElement[] = [];
-    for (let at = Math.ceil(from / every) * every; at <= to; at += every) {
+    return tickTimes(this.scene.interval, this.plotWidth).map((at) => {
       const x = this.x(at);
       const anchor = x > left + this.plotWidth - 25 ? "end" : "middle";
       const text = el("svg:text", { x, y: 12, "text-anchor": anchor }, seconds(at));
-      ticks.push(el("svg:g", { class: "time" }, text, el("svg:line", { x1: x, x2: x, y1: top - 5, y2: this.height })));
-    }
-    return ticks;
+      return el("svg:g", { class: "time" }, text, el("svg:line", { x1: x, x2: x, y1: top - 5, y2: this.height }));
+    });
   }
 
   private plot(): SVGElement {
@@ -148,7 +147,7 @@ export class Diagram {
     if (!isVisible) return false;
     const [x1, y1] = [this.x(sent), this.y(from.host)];
     const [x2, y2] = lost ? [x1 + lostLength, (y1 + this.y(to.host)) / 2] : [this.x(arrival), this.y(to.host)];
-    const fate = lost ? "; it never arrives" : hasArrived ? `, received at ${seconds(to.at)}` : "";
+    const fate = lost ? `; ${message.fate}` : hasArrived ? `, received at ${seconds(to.at)}` : "";
     const departure = from.n > 0 ? `, sent at ${seconds(sent)}` : "";
     return el(
       "svg:g",
@@ -172,21 +171,52 @@ export class Diagram {
     return this.shows(host, at) && el("svg:path", { class: "signing", d: `M${this.x(at)} ${this.y(host) - 5}l5 5l-5 5l-5 -5z`, "data-address": address }, title);
   }
 
-  /** Numbers the lines of the explanation. A number that would cover another one moves to its right. */
+  /** Numbers the lines of the explanation at their times. Lines whose numbers would cover each other share a badge. */
   private badges(): SVGElement[] {
-    const nextFree = new Map<number, number>();
-    return this.scene.story.flatMap(({ at, step, text, mark, end }, i) => {
-      if (!this.shows(step.host, at)) return [];
-      const x = Math.max(this.x(at), nextFree.get(step.host) ?? 0);
-      const y = this.y(step.host);
-      nextFree.set(step.host, x + 2 * badgeRadius);
-      return el(
-        "svg:g",
-        { class: mark || end ? "number marked" : "number", "data-address": stepAddress(step) },
-        el("svg:title", {}, `host ${step.host} ${text.map((part) => part.text).join("")}`),
-        el("svg:circle", { cx: x, cy: y, r: badgeRadius }),
-        el("svg:text", { x, y: y + 3.5, "text-anchor": "middle" }, i + 1),
-      );
+    const { story, hosts } = this.scene;
+    return hosts.flatMap((host) => {
+      const shown = [...story.keys()].filter((i) => story[i].step.host === host && this.shows(host, story[i].at));
+      const badges: Badge[] = [];
+      for (const i of shown.sort((a, b) => story[a].at - story[b].at)) {
+        let badge = this.layOutBadge([i]);
+        for (let last = badges.at(-1); last && last.right > badge.left; last = badges.at(-1)) {
+          badges.pop();
+          badge = this.layOutBadge([...last.lines, ...badge.lines]);
+        }
+        badges.push(badge);
+      }
+      return badges.map((badge) => this.badge(badge, this.y(host)));
     });
   }
+
+  /** Returns a badge that spans the times of some lines, and has room for their numbers. */
+  private layOutBadge(lines: number[]): Badge {
+    const places = lines.map((i) => this.x(this.scene.story[i].at));
+    const [first, last] = [Math.min(...places), Math.max(...places)];
+    const label = numbersLabel(lines.map((i) => i + 1));
+    const width = Math.max(last - first + 2 * badgeRadius, label.length * digitWidth + 6);
+    const start = Math.min(Math.max((first + last - width) / 2, left - badgeRadius), left + this.plotWidth + right - width);
+    return { lines, label, left: start, right: start + width };
+  }
+
+  private badge(badge: Badge, y: number): SVGElement {
+    const { story } = this.scene;
+    const lines = badge.lines.map((i) => story[i]);
+    const titles = badge.lines.map((i) => `${i + 1}. ${seconds(story[i].at)}, host ${story[i].step.host} ${story[i].text.map((part) => part.text).join("")}`);
+    return el(
+      "svg:g",
+      { class: lines.some(({ mark, end }) => mark || end) ? "number marked" : "number", "data-address": stepAddress(lines[0].step) },
+      el("svg:title", {}, titles.join("\n")),
+      el("svg:rect", { x: badge.left, y: y - badgeRadius, width: badge.right - badge.left, height: 2 * badgeRadius, rx: badgeRadius }),
+      el("svg:text", { x: (badge.left + badge.right) / 2, y: y + 3.5, "text-anchor": "middle" }, badge.label),
+    );
+  }
+}
+
+/** Labels some numbers as 3, 3–5, 3,7 or, if there are more with gaps, 3…9. */
+function numbersLabel(numbers: number[]): string {
+  const [first, last] = [Math.min(...numbers), Math.max(...numbers)];
+  if (first === last) return String(first);
+  if (last - first + 1 === numbers.length) return `${first}–${last}`;
+  return numbers.length === 2 ? `${first},${last}` : `${first}…${last}`;
 }

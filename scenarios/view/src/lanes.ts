@@ -1,16 +1,16 @@
 // Chooses the hosts and the interval of the message diagram, loads its messages, and handles zooming.
 import type { Message, Moment, Run, StoryLine, Traffic } from "./api.ts";
-import { Diagram, type Interval } from "./diagram.ts";
+import { Diagram } from "./diagram.ts";
 import { $, count, el, hosts as parseHosts, instant, plural, seconds } from "./dom.js";
 import { stepAddress } from "./links.ts";
 import { Loader } from "./loader.ts";
+import { followDrag, type Interval } from "./time_axis.ts";
 
 const defaultSpan = 400e6;
 const leastSpan = 10e3;
 const maxDefaultLanes = 32;
 const maxLanes = 48; // the server's limit
 const maxHops = 24; // of an operation's path that get lanes, so that the selected host has one
-const leastDrag = 6; // pixels; a shorter one is a click
 const noTraffic: Traffic = { messages: [], signings: [], down: [] };
 
 /** What the other panels add to the diagram. */
@@ -30,6 +30,7 @@ export class LanesPanel {
   private traffic = noTraffic;
   private loaded = ""; // the parameters of the latest request
   private diagram?: Diagram;
+  private fitted: number[] = []; // the times of fitLatest, until the interval is drawn or changes otherwise
   private readonly box = $("lanes");
   private readonly status = $("lanes-status");
   private readonly kind = $<HTMLSelectElement>("lanes-kind");
@@ -75,6 +76,25 @@ export class LanesPanel {
     this.interval = this.within(first - margin, last - first + 2 * margin);
     this.moment = moment;
     this.hosts = [];
+    this.fitted = [];
+  }
+
+  /** Is `fit` for as many of the latest times as the diagram can show with their messages. */
+  fitLatest(times: number[]): void {
+    this.fit(times);
+    this.fitted = times;
+  }
+
+  /** Drops the earlier half of the fitted interval, and reports whether there was one to drop. */
+  private narrow(): boolean {
+    const span = this.interval.to - this.interval.from;
+    if (this.fitted.length === 0 || span <= leastSpan) return false;
+    const [first, last] = [Math.min(...this.fitted), Math.max(...this.fitted)];
+    const later = this.fitted.filter((at) => at >= (first + last) / 2);
+    this.fit(later, this.moment);
+    this.fitted = later;
+    if (first === last) this.interval = this.within(last - span / 4, span / 2);
+    return true;
   }
 
   /** Returns the interval of a length that begins as close to `from` as the run allows. */
@@ -97,6 +117,7 @@ export class LanesPanel {
   }
 
   private setInterval(from: number, span: number): void {
+    this.fitted = [];
     this.interval = this.within(from, span);
     void this.update();
   }
@@ -121,27 +142,12 @@ export class LanesPanel {
     if (down.button !== 0 || !diagram || !(down.target instanceof SVGElement)) return;
     const start = this.position(down);
     const address = down.target.closest("[data-address]")?.getAttribute("data-address");
-    const selection = el("svg:rect", { class: "selection", height: "100%" });
-    const listeners = new AbortController();
-    const listen = (type: "pointermove" | "pointerup" | "pointercancel", handle: (x: number) => void) =>
-      addEventListener(type, (event) => handle(this.position(event).x), { signal: listeners.signal });
-    const end = () => {
-      listeners.abort();
-      selection.remove();
-    };
-    listen("pointercancel", end);
-    listen("pointermove", (x) => {
-      selection.setAttribute("x", String(Math.min(x, start.x)));
-      selection.setAttribute("width", String(Math.abs(x - start.x)));
-      diagram.svg.append(selection);
-    });
-    listen("pointerup", (x) => {
-      end();
-      const [first, second] = [diagram.timeAt(start.x), diagram.timeAt(x)];
+    followDrag(down, this.box, diagram, (dragged) => {
       const host = diagram.hostAt(start.y);
-      if (Math.abs(x - start.x) >= leastDrag) this.setInterval(Math.min(first, second), Math.abs(second - first));
+      const at = diagram.timeAt(start.x);
+      if (dragged) this.setInterval(dragged.from, dragged.to - dragged.from);
       else if (address) location.hash = address;
-      else if (host) location.hash = stepAddress({ host, at: diagram.isName(x) ? (this.moment?.at ?? first) : first });
+      else if (host) location.hash = stepAddress({ host, at: diagram.isName(start.x) ? (this.moment?.at ?? at) : at });
     });
   }
 
@@ -189,6 +195,12 @@ export class LanesPanel {
     this.loaded = JSON.stringify(parameters);
     const traffic = await this.loader.load(parameters);
     if (!traffic) return;
+    const isCurrent = from === this.interval.from && to === this.interval.to; // a fit may have come meanwhile
+    if (isCurrent && traffic.too_many && this.narrow()) {
+      this.loaded = "";
+      return this.update();
+    }
+    if (isCurrent) this.fitted = [];
     this.traffic = traffic;
     const messages = traffic.too_many ? "Too many messages to draw" : plural(traffic.messages.length, "message");
     const lanes = this.hosts.length < this.run.nodes ? `${count(this.hosts.length)} of ${count(this.run.nodes)} hosts` : "all hosts";

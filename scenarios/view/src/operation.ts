@@ -13,6 +13,7 @@ const stateNames: Record<Change["state"], string> = {
   buffered: "buffered until a parent arrives",
   refused: "refused",
   evicted: "evicted from the buffer",
+  unsaved: "evicted from disk, and still in memory",
   down: "had it until the host went down",
   restarted: "not applied since a restart",
 };
@@ -23,7 +24,13 @@ function changeAt(holder: Holder, at: number): Change | undefined {
 
 function hasIt(holder: Holder, at: number): boolean {
   const state = changeAt(holder, at)?.state;
-  return state === "signed" || state === "applied";
+  return state === "signed" || state === "applied" || state === "unsaved";
+}
+
+/** Returns the eviction from disk after which a host went down, if it has not applied the operation since. */
+function evictionBehind(holder: Holder, at: number): Change | undefined {
+  const last = holder.changes.findLast((change) => change.at <= at && change.state !== "down" && change.state !== "restarted");
+  return last?.state === "unsaved" && !hasIt(holder, at) ? last : undefined;
 }
 
 function describeState(holder: Holder, at: number): string {
@@ -83,6 +90,7 @@ export class OperationPanel {
       this.box,
       el("h3", { title: operation.id }, `Operation ${operation.id.slice(0, 12)} `, operation.kind && el("small", {}, operation.kind)),
       el("p", { class: "origin" }, this.origin(operation)),
+      this.evictions(operation),
       this.coverage(operation, moment.at, `At ${seconds(moment.at)}`),
       moment.at < this.run.end && this.coverage(operation, this.run.end, "At the end of the run"),
       this.path(selected),
@@ -106,6 +114,14 @@ export class OperationPanel {
     if (signed) return stepLink(signed, `Signed by ${hostName(this.run, signed.host)} at ${seconds(signed.at)}`);
     if (!sent) return "No host reported signing it in this run.";
     return [stepLink(sent, `First sent by ${hostName(this.run, sent.host)} at ${seconds(sent.at)}`), ". No host reported signing it."];
+  }
+
+  /** Links to each host's last eviction of the operation from its disk. */
+  private evictions({ hosts }: Operation): Child {
+    const all = hosts.flatMap(({ changes }) => changes.findLast((change) => change.state === "unsaved") ?? []);
+    const links = all.slice(0, maxHostsNamed).map(({ step }, i) => [i > 0 && ", ", stepLink(step, `host ${step.host} at ${seconds(step.at)}`)]);
+    const more = all.length - maxHostsNamed;
+    return all.length > 0 && el("p", { class: "evictions" }, "Evicted from disk by ", links, more > 0 && ` and ${count(more)} more`, ".");
   }
 
   /** Says how many hosts have the operation at a time, and names the others by their state. */
@@ -135,13 +151,14 @@ export class OperationPanel {
       const { host, received } = holder;
       const change = changeAt(holder, at);
       const state = describeState(holder, at);
+      const eviction = evictionBehind(holder, at);
       const hops = pathTo(this.holders, host).length;
       const cells = [
         hostName(this.run, host),
         received ? stepLink(received.to, seconds(received.to.at)) : "",
         received ? [sender(received), ` (${received.kind})`] : "",
         hops > 0 ? hops : "",
-        change ? stepLink(change.step, state) : state,
+        [eviction && [stepLink(eviction.step, "evicted from disk"), "; "], change ? stepLink(change.step, state) : state],
       ];
       return { cells, current: host === selected };
     });

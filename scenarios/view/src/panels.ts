@@ -4,12 +4,13 @@ import { CausePanel } from "./cause.ts";
 import { ComparePanel } from "./compare.ts";
 import { $ } from "./dom.js";
 import { LanesPanel } from "./lanes.ts";
+import { LinksPanel } from "./link_load.ts";
 import { OperationPanel, pathTo } from "./operation.ts";
 
 export { linked, operationLink } from "./links.ts";
 export { describeStep } from "./step.ts";
 
-const tabs = ["messages", "operation", "compare", "network", "apps", "verdicts", "search"];
+const tabs = ["messages", "links", "operation", "compare", "network", "apps", "verdicts", "search"];
 
 /** Holds the part of the page's address that is not the moment. A link changes only the parameters that it has. */
 export class Panels {
@@ -20,15 +21,22 @@ export class Panels {
   private explained = Promise.resolve();
   private readonly cause: CausePanel;
   private readonly lanes: LanesPanel;
+  private readonly links: LinksPanel;
   private readonly operation: OperationPanel;
   private readonly compare = new ComparePanel();
 
-  constructor(private readonly run: Run) {
+  /** `onStory` gets the time of the last line of each explanation. */
+  constructor(
+    private readonly run: Run,
+    private readonly onStory: (end: number) => void,
+  ) {
     this.cause = new CausePanel(run);
     this.lanes = new LanesPanel(run);
+    this.links = new LinksPanel(run);
     this.operation = new OperationPanel(run, () => this.showPath());
     void this.operation.open("");
     $("cause").hidden = !run.explainable;
+    $("tab-links").hidden = run.recording === true;
     $<HTMLInputElement>("with").max = String(run.nodes);
     onSubmit("operation-form", () => ({ op: $<HTMLInputElement>("op").value.trim() }));
     onSubmit("compare-form", () => ({ with: $<HTMLInputElement>("with").value || "before" }));
@@ -39,12 +47,18 @@ export class Panels {
     this.openTab(parameters.get("tab") ?? (parameters.has("app") ? "apps" : this.tab));
     this.other = parameters.get("with") ?? this.other;
     this.checker = parameters.get("checker") ?? this.checker;
-    if (this.run.explainable && !this.cause.shows(this.checker)) this.explained = this.cause.open(this.checker).then(() => this.refresh());
+    if (this.run.explainable && !this.cause.shows(this.checker)) this.explained = this.explain();
     const id = parameters.get("op") ?? this.operation.id;
     if (id !== this.operation.id) {
       $<HTMLInputElement>("op").value = id;
       void this.operation.open(id).then(() => this.refresh());
     }
+  }
+
+  private async explain(): Promise<void> {
+    await this.cause.open(this.checker);
+    this.onStory(Math.max(0, ...this.cause.lines.map((line) => line.at)));
+    this.refresh();
   }
 
   /** Returns the parameters for the page's address. */
@@ -67,10 +81,10 @@ export class Panels {
     return this.cause.keyStep();
   }
 
-  /** Fits the diagram to the steps of the explanation, up to one of them. */
+  /** Fits the diagram to the last steps of the explanation, up to one of them. */
   fitCause(last: Step): void {
     const times = this.cause.lines.filter(({ step }) => step.n > 0 && step.at <= last.at).flatMap(({ step, message }) => [step.at, message?.sent ?? step.at]);
-    this.lanes.fit(times);
+    this.lanes.fitLatest(times);
   }
 
   show(moment: Moment): void {
@@ -82,6 +96,7 @@ export class Panels {
     const { moment } = this;
     if (!moment) return;
     this.cause.show(moment);
+    if (this.tab === "links") this.links.show(moment);
     if (this.tab === "operation") this.operation.show(moment);
     if (this.tab === "compare") void this.compare.show(moment, this.other);
     if (this.tab !== "messages") return;

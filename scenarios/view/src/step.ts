@@ -20,7 +20,11 @@ function receivedPacket(packet: Packet): HTMLElement {
       ? [stepLink(from, `Sent by host ${from.host} in step ${count(from.n)}`), ` at ${seconds(packet.sent)}, ${transit} ms earlier.`]
       : "No recorded step sent these bytes.";
   const title = el("span", {}, "Received packet ", el("small", {}, `${packet.kind}, ${count(packet.size)} B`));
-  return fold("packet", true, title, el("div", { class: "packet" }, el("p", {}, origin), fieldList(packet.fields)));
+  return fold("packet", true, title, el("div", { class: "packet" }, el("p", {}, origin), waits(packet), fieldList(packet.fields)));
+}
+
+function waits(packet: Packet): Child {
+  return packet.waits !== undefined && el("p", {}, `${packet.waits} `, el("a", { href: "#tab=links" }, "Show this host's links"));
 }
 
 function effectItem(effect: Effect, index: number): HTMLElement {
@@ -32,6 +36,6 @@ function effectItem(effect: Effect, index: number): HTMLElement {
 }
 
 function arrival(packet: Packet): Child {
-  if (packet.lost) return el("span", { class: "lost" }, "never arrives");
+  if (packet.lost) return el("span", { class: "lost" }, packet.fate);
   return packet.to.n > 0 && stepLink(packet.to, `arrives at ${seconds(packet.to.at)}`);
 }

@@ -136,7 +136,7 @@ try {
     await opened(page);
     await assertAccessible(page, 'opening');
     for (const check of [checkArrows, checkPacket, checkZoom, checkOperation, checkCompare]) await check(page);
-    for (const name of ['Network', 'Applications', 'Verdicts', 'Search']) {
+    for (const name of ['Links', 'Network', 'Applications', 'Verdicts', 'Search']) {
       await click(page, page.locator('#tabs').getByRole('link', {name}));
       if (name === 'Applications') await click(page, page.locator('.app-tabs').getByRole('link', {name: 'Chat'}));
       await assertAccessible(page, name.toLowerCase());

@@ -126,6 +126,20 @@ func TestRecorder(t *testing.T) {
 	}
 }
 
+func TestBlocksOfWantedSteps(t *testing.T) {
+	r := &recorder{flags: make([]byte, 4), samples: make([]*sample, 4), wanted: []int{2, 0, 7}, inSteps: make([][]int, 3)}
+	seats := r.WatchSeats([]sim.Seat{{New: func(uint32) sim.Process { return flagger{r.flags} }}})
+	process := seats[0].New(1)
+	for range 3 {
+		process.Inspect("") // its block belongs to no step
+		r.Observe(&sim.Event{Host: 1})
+		process.Step(step.Now{}, &step.Timer{}, &step.Effects{})
+	}
+	if want := [][]int{{1}, {1}, nil}; !reflect.DeepEqual(r.inSteps, want) {
+		t.Errorf("want %v, got %v", want, r.inSteps)
+	}
+}
+
 func TestSampleIsEven(t *testing.T) {
 	s := sample{stride: 1}
 	for i := range 1000 {

@@ -56,6 +56,10 @@ type recorder struct {
 	began   bool      // a process has been created
 	samples []*sample // by block; nil until it runs
 	setup   []int
+
+	inputs  int     // of all hosts so far
+	wanted  []int   // see Request.Steps
+	inSteps [][]int // see Result.InSteps
 }
 
 func (*recorder) Name() string                   { return "probes" }
@@ -65,7 +69,23 @@ func (*recorder) Verdict(sim.End) sim.Verdict    { return sim.Verdict{} }
 // Wants returns the kinds of inputs.
 func (*recorder) Wants() sim.Kinds { return sim.OnDial - 1 | sim.OnDescribed }
 
-func (r *recorder) Observe(e *sim.Event) { r.input = Moment{Host: e.Host, At: e.Key.At} }
+func (r *recorder) Observe(e *sim.Event) {
+	r.input = Moment{Host: e.Host, At: e.Key.At}
+	r.inputs++
+}
+
+// noteWantedStep keeps the blocks that a host has just run, if the request asks for the current step.
+func (r *recorder) noteWantedStep(host sim.HostID) {
+	i := slices.Index(r.wanted, r.inputs-1)
+	if i < 0 || host != r.input.Host {
+		return
+	}
+	for block, flag := range r.flags {
+		if flag == 1 {
+			r.inSteps[i] = append(r.inSteps[i], block)
+		}
+	}
+}
 
 // WatchSeats wraps every process.
 func (r *recorder) WatchSeats(seats []sim.Seat) []sim.Seat {
@@ -74,7 +94,7 @@ func (r *recorder) WatchSeats(seats []sim.Seat) []sim.Seat {
 		watched[i].New = func(life uint32) sim.Process {
 			r.collect(nil)
 			r.began = true
-			return &watchedProcess{Process: seat.New(life), recorder: r, honest: seat.Liar == ""}
+			return &watchedProcess{Process: seat.New(life), recorder: r, host: sim.HostID(i + 1), honest: seat.Liar == ""}
 		}
 	}
 	return watched
@@ -120,6 +140,7 @@ func (r *recorder) reached() (list []Reach) {
 type watchedProcess struct {
 	sim.Process
 	recorder *recorder
+	host     sim.HostID
 	honest   bool
 }
 
@@ -130,6 +151,7 @@ func (p *watchedProcess) Step(now step.Now, in step.Input, out *step.Effects) {
 		r.collect(nil)
 	}
 	p.Process.Step(now, in, out)
+	r.noteWantedStep(p.host)
 	if !p.honest || bytes.IndexByte(r.flags, 1) < 0 {
 		return
 	}

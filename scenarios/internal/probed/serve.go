@@ -22,6 +22,8 @@ type Request struct {
 	Limits            scenarios.Limits
 	Blocks, Functions int  // the numbers of probes in the build
 	Brief             bool // if the run passes, its Result has no Plan, and its Record only Outcome, Events and Nodes
+
+	Steps []int // for Result.InSteps: numbers of steps, which count the inputs of all hosts from 0
 }
 
 // Result describes a run.
@@ -32,6 +34,8 @@ type Result struct {
 	Setup     []int  // blocks that ran before the first host booted. Some do so only once in a process
 	Functions []byte // a bit set, with the lowest bit first
 	CPU       time.Duration
+
+	InSteps [][]int // for each of the request's Steps, the blocks that ran in it
 }
 
 // reply is a Result or an error, as it travels.
@@ -57,6 +61,7 @@ func Run(q Request) (*Result, error) {
 	}
 	clear(probe.Functions[:q.Functions])
 	r := &recorder{flags: probe.Blocks[:q.Blocks], calm: plan.Plan.Calm, samples: make([]*sample, q.Blocks)}
+	r.wanted, r.inSteps = q.Steps, make([][]int, len(q.Steps))
 	set := scenarios.Settings{Limits: q.Limits, NoHashes: true, Brief: q.Brief}
 	if q.Blocks > 0 {
 		set.Observe = r
@@ -70,7 +75,8 @@ func Run(q Request) (*Result, error) {
 	for i, flag := range probe.Functions[:q.Functions] {
 		functions[i/8] |= flag << (i % 8)
 	}
-	return &Result{Record: &o.Record, Plan: o.Plan, Reached: r.reached(), Setup: r.setup, Functions: functions, CPU: scenarios.CPUTime() - began}, nil
+	return &Result{Record: &o.Record, Plan: o.Plan, Reached: r.reached(), Setup: r.setup, Functions: functions,
+		CPU: scenarios.CPUTime() - began, InSteps: r.inSteps}, nil
 }
 
 // Serve answers requests until its input ends. It then returns at once, even during a run: the parent is gone.

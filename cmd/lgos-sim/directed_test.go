@@ -82,7 +82,8 @@ func checkDirectedPage(t *testing.T, dir string) {
 	wantAll(t, strings.Join(pagetest.Texts(t, page, "#diff summary"), "\n"), "node/replica/replica.go 2 of 3 lines ran")
 	pagetest.WantTexts(t, page, ".unreached .code", `panic("unreachable")`)
 	wantAll(t, strings.Join(pagetest.Texts(t, page, "#untested tr"), "\n"), "r.cfg.Receipts < -5 was never true")
-	wantAll(t, strings.Join(pagetest.Texts(t, page, ".story"), ""), "fails durability/receipt-quorum: ")
+	wantAll(t, strings.Join(pagetest.Texts(t, page, ".story"), ""), "fails durability/receipt-quorum: ",
+		"<- the first wrong step [changed code ran: node/replica/replica.go:")
 }
 
 // TestDirectedSearch takes an edit with a bug and an unreachable line through sweep --directed, and its commit through ci --base.

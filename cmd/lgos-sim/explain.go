@@ -25,18 +25,20 @@ func newExplain() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain RUN",
 		Short: "Explain why a run fails",
-		Long: `explain repeats a failing run with a trace and prints the shortest causal chain from the faults and
-the client request to the violation, with the competing writes, changes of rights or failed attempts
-behind it. For a failed bound on a delay, it follows the slowest operation, request or task.
-Of a shrunk plan it shows every request and fault, so shrink first. If states diverge, it
+		Long: `explain repeats a failing run with a trace, names the cause in one sentence, and prints the steps
+that led to the violation, with the competing writes, changes of rights or failed attempts behind
+it. It follows a late or missing operation to the ancestor that it waits for, and says where the
+time of each long wait went. For a failed bound on a delay, it follows the slowest operation,
+request or task. If nothing failed, it explains a violation by a known defect of a release.
+Of a shrunk plan it also shows the requests and faults, so shrink first. If states diverge, it
 finds the first moment at which they do. Reruns with other network seeds show whether the failure is
 stable, and when it became likely. The same story, with a diagram, is written to OUT/explain.html.
 
 --without shows what one fault changes. --compare explains the first event at which an earlier build
 behaves differently; the run need not fail.
 
-RUN is a record, its folder, a plan, or NAME@SEED. Exit codes: 0 explained; 2 no checker failed, or
-both builds behave the same; 3 usage or setup error.`,
+RUN is a record, its folder, a plan, or NAME@SEED. Exit codes: 0 explained; 2 there is no
+violation, or both builds behave the same; 3 usage or setup error.`,
 		Example: `  lgos-sim explain results/runs/partition-heal-7
   lgos-sim explain canary@1 --moments 0
   lgos-sim explain partition-heal@7 --without partition#1

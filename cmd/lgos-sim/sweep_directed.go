@@ -104,7 +104,7 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	unwritten := page.Coverage.AddDirectedWarnings(&s, f.directedCommand, func(rule string) string {
 		return filepath.Join(f.out, fmt.Sprintf("directed-%d-warning-%s", f.seed, rule))
 	})
-	unwritten = firstError(unwritten, f.writePage(ctx, p, page, o.Limits))
+	unwritten = firstError(unwritten, f.writePage(ctx, p, page, o.Limits, d.ChangedLines(ctx)))
 	p.ruleWarnings(&page.Coverage)
 	f.printProbed(p, &s, outcome)
 	return firstError(unwritten, exitFor(outcome, why))

@@ -60,6 +60,9 @@ func (t *trace) onWatchedEvent(e *sim.Event, h *hostState) {
 // addAttempts adds the last attempts of a host at which something never happened, with one line for equal ones.
 func (w *storyBuilder) addAttempts() {
 	left := slices.Clone(w.t.attempts)
+	if p := w.s.parting; p != nil {
+		left = slices.DeleteFunc(left, func(a attempt) bool { return a.at < p.end })
+	}
 	for n := 0; n < maxAttempts && len(left) > 0; n++ {
 		last := left[len(left)-1]
 		same := func(a attempt) bool { return a.text == last.text }

@@ -37,7 +37,7 @@ func (d *diagram) addRows() {
 		l := &d.Story[i]
 		row := laneRow{at: l.At, host: l.Host, label: l.Text, line: l, n: i + 1}
 		if !l.End {
-			row.label = fmt.Sprintf("%s %s %s", d.hosts.name(l.Host), l.Text, l.byzantineMark())
+			row.label = fmt.Sprintf("%s %s %s %s", d.hosts.name(l.Host), l.Text, l.byzantineMark(), l.changedMark())
 		}
 		d.rows = append(d.rows, row)
 		last = max(last, l.At)

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/linkload"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -29,15 +30,18 @@ type Options struct {
 	Without string             // a fault, KIND or KIND#N, to leave out of a second run; empty is none
 	Set     scenarios.Settings // limits, device and stop function of every run
 	Say     func(string)       // receives one-line progress messages
+
+	ChangedLines ChangedLines // finds the lines of an edit that the story's steps ran; may be nil
 }
 
-// ErrNothing is wrapped in the error that Run returns if no checker failed.
+// ErrNothing is wrapped in the error that Run returns if no checker failed, and no known defect showed.
 var ErrNothing = errors.New("there is nothing to explain")
 
 // Report is the explanation of a run.
 type Report struct {
 	Record         *results.Record
 	Verdict        results.Verdict
+	Cause          string // in one sentence; empty if the run's facts show none
 	Story          []Line
 	Steps          int // steps in the whole trace
 	Past           int // steps that causally precede the first wrong one
@@ -46,6 +50,7 @@ type Report struct {
 	Luck           *Likelihood
 	Without        *Difference
 	stability      shrunk.Stability
+	defect         *results.KnownDefect // see explainer.defect
 	storyInputs    map[int32]*Input
 	conclusions    []conclusion
 	hosts          roster
@@ -53,6 +58,7 @@ type Report struct {
 	shrinkable     bool   // shrinking would show which of the plan's requests matter
 	faults         []faultWindow
 	byzantine      []sim.HostID // the Byzantine hosts that the story names
+	rootName       string       // of the marked step, if it is no wrong one
 	narrowed       bool
 	missing        bool // the failure is an omission, not a wrong step
 	omission       bool // the property promises that something happens in time
@@ -67,9 +73,13 @@ type explainer struct {
 	view sim.View // the world at the end of the run
 
 	hosts     roster
+	external  bool                // the hosts are no LGOS nodes
 	start     time.Time           // the true wall clock at virtual time 0
 	placed    map[op.SpaceID]bool // the spaces that beacons store
 	shrunkFor string              // the property or checker for which the plan was shrunk, if it was
+
+	links  *linkload.Recorder   // of the second run, if the subject needs them
+	defect *results.KnownDefect // that explains the violation, which then fails nothing; usually nil
 }
 
 // Run explains a run. The function first executes it once; reruns use the plan that it leaves.
@@ -100,7 +110,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 			return nil, err
 		}
 	}
-	r := &Report{Record: x.rec, Verdict: *v, hosts: x.hosts, Steps: len(t.steps), comparesBuilds: opts.Parted != nil}
+	r := &Report{Record: x.rec, Verdict: *v, hosts: x.hosts, Steps: len(t.steps), comparesBuilds: opts.Parted != nil, defect: x.defect}
 	wrongResult, err := x.findWrongResult(v)
 	if err != nil {
 		return nil, err
@@ -115,11 +125,12 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		s.at = time.Duration(x.rec.Virtual)
 	}
 	x.chooseWatched(s, t, wrong)
+	s.findRoot(t, x.view)
 	if s.known() || s.watch != 0 {
 		opts.Say("running again to follow the first violation of " + s.checker)
 		r.Memory = t.size()
 		t = newTrace(s)
-		if _, err := x.rerun(t, x.samplesFor(s), nil); err != nil {
+		if err := x.follow(t); err != nil {
 			return nil, err
 		}
 	}
@@ -128,6 +139,9 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	r.storyInputs = t.inputsOf(r.Story)
 	if wrongResult != nil {
 		r.conclusions = append(r.conclusions, describeWrongResult(wrongResult))
+	}
+	if opts.ChangedLines != nil {
+		x.markChangedLines(r)
 	}
 	if opts.Moments > 0 {
 		name := cmp.Or(v.FirstViolation().Property, v.Checker)
@@ -149,6 +163,17 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	return r, nil
 }
 
+// follow repeats the run with a trace that knows its subject. It also records the links, if that needs them.
+func (x *explainer) follow(t *trace) error {
+	recording := *x
+	if t.subject.needsLinks() {
+		x.links = linkload.New()
+		recording.opts.Set.Links = x.links
+	}
+	_, err := recording.rerun(t, x.samplesFor(t.subject), nil)
+	return err
+}
+
 // readPlan reads the plan that the first run left, with its hosts and spaces.
 func (x *explainer) readPlan(o *scenarios.Outcome) (err error) {
 	x.plan, err = o.PlanFile()
@@ -159,7 +184,7 @@ func (x *explainer) readPlan(o *scenarios.Outcome) (err error) {
 	if err != nil {
 		return err
 	}
-	x.hosts = stage.Hosts
+	x.hosts, x.external = stage.Hosts, stage.External
 	x.start = time.Unix(0, int64(stage.Wall0))
 	x.shrunkFor = shrunk.For(x.plan)
 	x.placed = map[op.SpaceID]bool{}
@@ -195,7 +220,7 @@ const (
 )
 
 // chooseVerdict picks the violation to explain: the one that the options name, or that the plan was shrunk for, or else
-// the earliest.
+// the earliest. If there is none, it picks one that a known defect explains.
 func (x *explainer) chooseVerdict() (*results.Verdict, error) {
 	if x.opts.Parted != nil {
 		return x.opts.Parted, nil
@@ -208,6 +233,9 @@ func (x *explainer) chooseVerdict() (*results.Verdict, error) {
 		if v := &x.rec.Verdicts[i]; v.Outcome == results.Fail {
 			failed = append(failed, v.Checker)
 		}
+	}
+	if x.earliest(x.rec) == nil {
+		x.defect = earliestDefect(x.rec, x.opts.Checker)
 	}
 	switch best := x.earliest(x.rec); {
 	case best != nil:
@@ -241,6 +269,9 @@ func aborted(r *results.Record) *results.Verdict {
 func (x *explainer) earliest(r *results.Record) (best *results.Verdict) {
 	near := func(checker string) int {
 		return slices.Index([]string{"policy", "compute", "durability", "delivery"}, checker) & 0xff
+	}
+	if x.defect != nil {
+		return verdictOfDefect(r, x.defect)
 	}
 	if x.opts.Checker != "" {
 		return failure(r, x.opts.Checker)

@@ -20,11 +20,14 @@ func (w *storyBuilder) addCrashes() {
 		if n++; n > 4 {
 			return
 		}
+		if m.what == markBoot && slices.ContainsFunc(w.lines, func(l Line) bool { return l.step == m.step && strings.HasPrefix(l.Text, "restarts") }) {
+			continue
+		}
 		text := "goes down: " + m.text
 		if m.what == markBoot {
 			text = fmt.Sprintf("restarts (boot %d)", m.n)
 		}
-		w.add(Line{At: m.at, Host: m.host, Text: text, step: m.step, rank: 1})
+		w.add(Line{At: m.at, Host: m.host, Text: text, step: m.step, rank: 1, isCrash: m.what == markCrash})
 	}
 }
 

@@ -107,7 +107,7 @@ func (w *storyBuilder) outcome(i int, came *mark) string {
 		case "withheld":
 			return "withholds it" + when + ", for lack of room in its storage budget"
 		case "buffered":
-			return "buffers it" + when + " until a dependency arrives"
+			return "buffers it" + when + " " + w.describeAwaited(i, m.step)
 		}
 	}
 	if w.wrong < 0 && w.s.isMissing() {

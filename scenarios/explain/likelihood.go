@@ -39,6 +39,9 @@ func (x *explainer) stability(name string) (s shrunk.Stability, err error) {
 
 // recurs reports whether a rerun violates the same property, or panics or crashes on the same line.
 func (x *explainer) recurs(r *results.Record, name string) bool {
+	if x.defect != nil {
+		return verdictOfDefect(r, x.defect) != nil
+	}
 	if v := aborted(x.rec); v != nil && v.Checker == name {
 		return r.Problem.Code == x.rec.Problem.Code && r.Problem.Subject == x.rec.Problem.Subject
 	}

@@ -22,15 +22,13 @@ type operations struct {
 // decodeOperations decodes what any host signed or applied.
 func decodeOperations(t *trace, view sim.View) *operations {
 	ops := &operations{byID: map[op.ID]*op.Operation{}}
-	store := op.NewStore(16 << 20)
 	add := func(id op.ID) {
 		if _, tried := ops.byID[id]; tried {
 			return
 		}
-		ops.byID[id] = nil
-		o, err := store.Open(t.bytesOf(id, view))
-		if err == nil {
-			ops.byID[id] = o
+		o := t.operation(id, view)
+		ops.byID[id] = o
+		if o != nil {
 			ops.all = append(ops.all, o)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // Outline is the text of a report in parts, for a tool that links each line to its step.
 type Outline struct {
 	Failure     string
-	Context     []string // the faults and the Byzantine hosts that take part
+	Context     []string // the cause, a known defect, and the faults and the Byzantine hosts that take part
 	Lines       []OutlineLine
 	Conclusions []string
 }
@@ -36,7 +36,7 @@ type Input struct {
 
 // HasFailure reports whether Run would find something to explain in the run with this record.
 func HasFailure(r *results.Record) bool {
-	return (&explainer{}).earliest(r) != nil
+	return (&explainer{}).earliest(r) != nil || earliestDefect(r, "") != nil
 }
 
 // inputsOf identifies the steps of a story, by their index in the trace.
@@ -59,6 +59,12 @@ func (t *trace) inputsOf(story []Line) map[int32]*Input {
 // Outline returns the report's story, with what Text prints before and after it.
 func (r *Report) Outline() Outline {
 	o := Outline{Failure: results.Attribute(r.Verdict.Checker, r.Verdict.Why)}
+	if r.Cause != "" {
+		o.Context = append(o.Context, "Cause: "+r.Cause)
+	}
+	if r.defect != nil {
+		o.Context = append(o.Context, r.describeDefect())
+	}
 	for _, w := range r.faults {
 		o.Context = append(o.Context, fmt.Sprintf("%s from %s to %s: %s", w.kind, clock(w.begin), clock(w.end), w.text))
 	}
@@ -85,7 +91,7 @@ func (r *Report) outlineLine(l *Line) OutlineLine {
 	}
 	switch {
 	case l.End:
-		out.Text = endText(r.Verdict.Checker)
+		out.Text = r.endText()
 	case l.Lacks:
 		out.Mark = "the first thing missing"
 	case l.Wrong:

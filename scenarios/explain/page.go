@@ -25,18 +25,23 @@ func (r *Report) Page(run string) ([]byte, error) {
 	if r.Luck != nil {
 		onset = r.Luck.chart()
 	}
-	var conclusions []string
+	var waits, conclusions []string
 	for _, c := range r.conclusions {
-		conclusions = append(conclusions, c.text)
+		if c.topic == "wait" || c.topic == "link" {
+			waits = append(waits, c.text)
+		} else {
+			conclusions = append(conclusions, c.text)
+		}
 	}
 	var b bytes.Buffer
 	err = t.Execute(&b, struct {
 		*Report
 		CSS                     template.CSS
 		Run, Failure, Byzantine string
+		Defect                  string
 		Lanes, Onset            template.HTML
-		Conclusions             []string
-	}{r, template.CSS(charts.CSS), run, results.Attribute(r.Verdict.Checker, r.Verdict.Why), r.byzantineHosts(), template.HTML(r.Lanes()), onset, conclusions})
+		Waits, Conclusions      []string
+	}{r, template.CSS(charts.CSS), run, results.Attribute(r.Verdict.Checker, r.Verdict.Why), r.byzantineHosts(), r.describeDefect(), template.HTML(r.Lanes()), onset, waits, conclusions})
 	return b.Bytes(), err
 }
 

@@ -39,7 +39,7 @@ func TestPlantedBugs(t *testing.T) {
 				t.Errorf("%d lines are no short story", lines)
 			}
 			flat := strings.Join(strings.Fields(text), " ")
-			if !regexp.MustCompile(`^fails ` + c.checker + `[/:]`).MatchString(flat) {
+			if !regexp.MustCompile(`^cause .* fails ` + c.checker + `[/:]`).MatchString(flat) {
 				t.Errorf("another checker's violation is told")
 			}
 			host := regexp.MustCompile(`host (\d+) \(\S+\) ` + c.wrong + `[^<]*<- the first (wrong step|thing missing)`)

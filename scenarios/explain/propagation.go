@@ -157,8 +157,8 @@ func (w *storyBuilder) addLossAtRestart(i int, h sim.HostID) bool {
 		return false
 	}
 	text := fmt.Sprintf("restarts without %s, which it had applied", w.opName(i))
-	if w.firstMark(func(m *mark) bool { return m.what == "buffered" && m.op == i && m.host == h && m.step >= boot.step }) != nil {
-		text = fmt.Sprintf("restarts, and never applies %s again: it has the operation, but lacks an ancestor", w.opName(i))
+	if m := w.firstMark(func(m *mark) bool { return m.what == "buffered" && m.op == i && m.host == h && m.step >= boot.step }); m != nil {
+		text = fmt.Sprintf("restarts, and never applies %s again: it buffers it %s", w.opName(i), w.describeAwaited(i, m.step))
 	}
 	if w.s.lostWrite { // and not the request, which the violation names
 		w.wrong = boot.step

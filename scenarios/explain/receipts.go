@@ -293,7 +293,7 @@ func (w *storyBuilder) addReceiptProgress(author sim.HostID, f *receiptRequest, 
 	if m := w.firstMark(func(m *mark) bool {
 		return m.op == 0 && m.host == f.host && m.what == "buffered" && m.at <= f.at[stageApplied]
 	}); m != nil {
-		parts = append(parts, "buffers it until a dependency arrives")
+		parts = append(parts, "buffers it "+w.describeAwaited(0, m.step))
 	}
 	if m := w.firstMark(func(m *mark) bool { return m.op == 0 && m.host == f.host && m.what == "refused" }); m != nil {
 		parts = append(parts, "refuses it ("+m.text+")")

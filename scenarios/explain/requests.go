@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"crypto/ed25519"
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/plural"
@@ -13,8 +15,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// maxRequests limits the lines for the requests of a shrunk plan.
-const maxRequests = 20
+// minRequests is how many requests of a shrunk plan even a long story has room for.
+const minRequests = 5
 
 // request returns a request to a host, or nil.
 func (t *trace) request(host sim.HostID, id uint64) *clientRequest {
@@ -27,8 +29,14 @@ func (t *trace) request(host sim.HostID, id uint64) *clientRequest {
 
 func (t *trace) timeOf(step int32) time.Duration { return time.Duration(t.steps[step].at) }
 
+// describeRequest describes a request, and shortens the padding of a large one.
 func (w *storyBuilder) describeRequest(body []byte) string {
-	return script.DescribeRequest(body, w.x.hosts.users())
+	const maxWord = 60
+	words := strings.Split(script.DescribeRequest(body, w.x.hosts.users()), " ")
+	for i, word := range words {
+		words[i] = clip(word, maxWord)
+	}
+	return strings.Join(words, " ")
 }
 
 // showsRequest reports whether the story has a line for a request.
@@ -68,8 +76,8 @@ func (w *storyBuilder) addOrigin(o *op.Operation) {
 	w.addCause(Line{At: a.at, Host: a.host, Text: "signs " + nameOf(o), step: a.step, order: 1, context: true})
 }
 
-// addPlanRequests adds the requests that remain in a shrunk plan, up to the violation. If they are too many, those of one
-// host and name share a line.
+// addPlanRequests adds the requests that remain in a shrunk plan, up to the violation, since each of them is needed. If the story has no
+// room for all, it takes the latest writes and counts the others. It only counts them if they are the load behind a delay.
 func (w *storyBuilder) addPlanRequests() {
 	var left []*clientRequest
 	for i := range w.t.requests {
@@ -78,25 +86,55 @@ func (w *storyBuilder) addPlanRequests() {
 			left = append(left, r)
 		}
 	}
-	crowded := len(left) > maxRequests
-	for n := 0; n < maxRequests && len(left) > 0; n++ {
-		first := left[0]
-		left = left[1:]
-		l := w.requestLine(first)
-		before := len(left)
-		if crowded {
-			name := requestName(first.body)
-			left = slices.DeleteFunc(left, func(r *clientRequest) bool { return r.host == first.host && requestName(r.body) == name })
-		}
-		if len(left) < before {
-			l.Text += fmt.Sprintf(" (and %d more of this kind)", before-len(left))
-		}
-		w.involve(first.host)
-		w.addCause(l)
+	room := max(minRequests, maxLines-len(w.lines))
+	if len(left) > room && w.hasOutsideCause() {
+		room = 0
 	}
-	if len(left) > 0 {
-		w.conclude("note", "the plan has %s, from %s on", plural.Count(len(left), "more request"), clock(w.t.timeOf(left[0].step)))
+	slices.SortStableFunc(left, func(a, b *clientRequest) int {
+		return cmp.Or(cmp.Compare(w.remoteness(a), w.remoteness(b)), cmp.Compare(b.step, a.step))
+	})
+	if later := slices.IndexFunc(left, func(r *clientRequest) bool { return w.remoteness(r) == afterMarkedStep }); later >= 0 && len(left) > room {
+		room = min(room, later)
 	}
+	room = min(room, len(left))
+	for _, r := range left[:room] {
+		w.involve(r.host)
+		w.addCause(w.requestLine(r))
+	}
+	if rest := left[room:]; len(rest) > 0 {
+		w.conclude("note", "the plan has %s: %s", plural.Count(len(rest), "other request"), countByName(rest))
+	}
+}
+
+const afterMarkedStep = 2
+
+// remoteness ranks a request by how little it can have to do with the marked step: a write before it, a read before it, or a later request.
+func (w *storyBuilder) remoteness(r *clientRequest) int {
+	switch {
+	case w.wrong >= 0 && r.step > w.wrong:
+		return afterMarkedStep
+	case r.accepted == 0:
+		return 1
+	}
+	return 0
+}
+
+// countByName counts the most frequent kinds of some requests.
+func countByName(requests []*clientRequest) string {
+	const maxNames = 4
+	counts := map[string]int{}
+	for _, r := range requests {
+		counts[cmp.Or(requestName(r.body), "unnamed")]++
+	}
+	names := slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b)) })
+	var parts []string
+	for _, name := range names[:min(maxNames, len(names))] {
+		parts = append(parts, fmt.Sprintf("%d %s", counts[name], clip(name, 40)))
+	}
+	if len(names) > maxNames {
+		parts = append(parts, "…")
+	}
+	return strings.Join(parts, ", ")
 }
 
 // sortSimultaneousRequests puts the adjacent requests of one instant in the order of their arrival.

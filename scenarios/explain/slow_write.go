@@ -17,20 +17,20 @@ type slowWrite struct {
 	deadline time.Duration
 }
 
-// pickSlowWrite chooses the request that illustrates a shortfall. It prefers, in this order: one that counts towards
+// pickSlowWrite takes the request that the violation names, or else chooses one that illustrates the shortfall. It prefers, in this order: one that counts towards
 // the share, one that never became durable, one whose host no fault affected, the slowest, and the earliest.
 func (s *subject) pickSlowWrite(t *trace, x *explainer) {
-	due := s.within
+	if r := t.request(s.requestHost, s.request); r != nil && r.accepted > 0 {
+		s.watchSlowWrite(*r, t, x.view)
+		return
+	}
 	type candidate struct {
 		slowWrite
 		rank int
 	}
 	var all []candidate
 	for _, a := range t.requests {
-		c := candidate{slowWrite: slowWrite{clientRequest: a, due: due, deadline: s.at}}
-		if due > 0 {
-			c.deadline = a.accepted + due
-		}
+		c := candidate{slowWrite: s.slowWriteOf(a)}
 		if a.accepted == 0 || x.view.Liar(a.host) || a.durable > 0 && a.durable <= c.deadline || c.deadline > s.at {
 			continue
 		}
@@ -56,9 +56,22 @@ func (s *subject) pickSlowWrite(t *trace, x *explainer) {
 	best := slices.MinFunc(all, func(a, b candidate) int {
 		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(b.latency(), a.latency()), cmp.Compare(a.accepted, b.accepted))
 	})
-	s.slowWrite = &best.slowWrite
-	s.requestHost, s.request, s.watch = best.host, best.id, best.host
-	s.follow(best.op, "", t, x.view)
+	s.watchSlowWrite(best.clientRequest, t, x.view)
+}
+
+func (s *subject) slowWriteOf(r clientRequest) slowWrite {
+	if s.within > 0 {
+		return slowWrite{r, s.within, r.accepted + s.within}
+	}
+	return slowWrite{clientRequest: r, deadline: s.at}
+}
+
+// watchSlowWrite makes the story that of one request and its operation, and of no other.
+func (s *subject) watchSlowWrite(r clientRequest, t *trace, view sim.View) {
+	write := s.slowWriteOf(r)
+	s.slowWrite, s.ops = &write, nil
+	s.requestHost, s.request, s.watch = r.host, r.id, r.host
+	s.follow(r.op, "", t, view)
 }
 
 // pickUndurableWrite makes the violation's operation the slow write, if its author had not reported it durable by then.

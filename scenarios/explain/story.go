@@ -22,12 +22,18 @@ type Line struct {
 	Wrong bool // the first wrong step or, with Lacks, the last step before an omission
 	Lacks bool // what should have followed came late or never
 	End   bool // the violation; only what happened later follows it
+
+	// Changed has the lines of an edit that ran in the step, each as FILE:LINE. See Options.ChangedLines.
+	Changed []string
+
 	step  int32
 	rank  int // lines of higher rank are dropped first from a long story; rank 0 always stays
 	order int // sort order among lines of the same time
 
 	request   *clientRequest // that the line describes
 	context   bool           // background that is never marked as the wrong step
+	isGuess   bool           // it is marked only as the last step before a sample, and is not at the failing host
+	isCrash   bool           // the line is about a crash, and its step is only the last one before that
 	via       []sim.HostID   // the relays between From and Host
 	byzantine string         // the Byzantine action that the host takes, or whose packet it receives
 }
@@ -50,7 +56,7 @@ type faultWindow struct {
 type conclusion struct{ topic, text string }
 
 // maxLines limits the length of a story, apart from the lines of addCause.
-const maxLines = 16
+const maxLines = 12
 
 // storyBuilder collects the lines of a story.
 type storyBuilder struct {
@@ -66,12 +72,18 @@ type storyBuilder struct {
 
 	causes      int // lines that addCause added
 	conclusions []conclusion
+
+	delay    *delay // nil unless something came late or never
+	cause    string
+	root     int32 // the step that is marked in place of the wrong one, if rootName is set
+	rootName string
 }
 
 // buildStory describes how each operation of the violation got from its request to the failing host, what that host
 // reported about it, which hosts crashed on the way, and the first wrong step.
 func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	w := &storyBuilder{x: x, s: s, t: t, wrong: wrong}
+	w.delay = w.accountForDelay()
 	if s.slowest != nil {
 		w.addSlowest()
 		w.complete(r)
@@ -105,13 +117,13 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	if w.view != nil || w.isDenied() {
 		w.addChangeOfUser()
 	}
-	if s.dependsOnCheckpoints() {
+	if s.dependsOnCheckpoints() && !w.hasOutsideCause() {
 		w.addOtherOperations(r)
 	}
 	w.addMissedWrite()
 	if w.view != nil && s.isStale() {
 		w.addMissedOperation()
-	} else if (s.isMissing() && w.wrong < 0 || s.isLate()) && w.explainCatchUp() {
+	} else if (s.isMissing() && w.wrong < 0 || s.isLate()) && !w.hasOutsideCause() && w.explainCatchUp() {
 		w.missing = true
 	} else if w.wrong >= 0 {
 		w.markWrongStep()
@@ -120,6 +132,11 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 		w.addSteps()
 	}
 	w.complete(r)
+}
+
+// hasOutsideCause reports whether congestion or a loss explains a late or missing operation, whatever it says and whoever was asked for it.
+func (w *storyBuilder) hasOutsideCause() bool {
+	return w.delay.isCongested() || w.delay != nil && w.delay.loss != nil && w.isFinal(w.delay.loss)
 }
 
 // addOperations adds the course of the violation's operations, or of its private task.
@@ -156,24 +173,38 @@ func (s *subject) dependsOnState() bool {
 	return s.isAboutValue() || slices.Contains([]string{"policy", "agreement", "confidentiality", "agents"}, s.checker)
 }
 
-// complete adds the attempts before an omission, a shrunk plan's requests, crashes, faults and Byzantine hosts, and
-// stores the story in the report.
+// complete adds the long waits, the cause, the attempts before an omission, a shrunk plan's requests, crashes, faults and Byzantine
+// hosts, and stores the story in the report.
 func (w *storyBuilder) complete(r *Report) {
+	if w.s.parting != nil {
+		w.addParting()
+	}
+	if w.delay != nil {
+		w.addDelay()
+	}
+	if w.delay != nil && w.delay.loss != nil {
+		w.addLoss(w.delay.loss)
+	}
 	if w.s.liveness && w.s.watch != 0 {
 		w.addAttempts()
 		w.addFullQueues()
 	}
+	w.nameCause()
 	if w.x.shrunkFor != "" {
 		w.addPlanRequests()
 	}
 	w.addCrashes()
 	r.conclusions = w.conclusions
 	r.legend = w.x.hosts.legend(netsim.Hosts(w.hosts...))
-	r.shrinkable = w.x.shrunkFor == "" && len(w.x.plan.Scenario.Work) > 0 && !r.comparesBuilds
+	r.shrinkable = w.x.shrunkFor == "" && len(w.x.plan.Scenario.Work) > 0 && !r.comparesBuilds && r.defect == nil
 	w.addArrows()
 	r.Story = w.finish(r)
 	r.omission = w.s.liveness || w.s.isMissing() || w.s.isLate()
 	r.faults, r.byzantine = w.faults(r), w.byzantineHosts(r.Story)
+	r.Cause, r.rootName = w.cause, w.rootName
+	if w.rootName != "" {
+		w.wrong, w.missing = w.root, false
+	}
 	r.Past, r.missing = w.t.causalPast(w.wrong), w.missing
 }
 
@@ -266,31 +297,30 @@ func (w *storyBuilder) stepAt() time.Duration {
 	return time.Duration(w.t.steps[w.wrong].at)
 }
 
-// addCausalChain adds the chain of packets that led to a step. It is used if there is no operation to follow.
+// addCausalChain adds the chain of packets, commits, reads and jobs that led to a step. It is used if there is no operation to follow.
 func (w *storyBuilder) addCausalChain(i int32) {
+	const sendsPacket = "sends a packet"
+	effect := sendsPacket
 	for range 6 {
 		p := &w.t.steps[i]
 		h := sim.HostID(p.host)
 		w.involve(h)
 		if p.from < 0 {
 			if i != w.wrong {
-				w.add(Line{At: time.Duration(p.at), Host: h, Text: "sends a packet while handling " + w.trigger(p), step: i, rank: 1})
+				w.add(Line{At: time.Duration(p.at), Host: h, Text: effect + " while handling " + w.describeInput(i), step: i, rank: 1})
 			}
-			return
+			if p.origin < 0 {
+				return
+			}
+			i, effect = p.origin, describeOrigin(p)
+			continue
 		}
 		src := sim.HostID(w.t.steps[p.from].host)
 		if i != w.wrong {
-			w.add(Line{At: time.Duration(p.at), Host: h, From: []sim.HostID{src}, Text: "receives a packet from " + w.peer(src) + " and sends one", byzantine: w.t.byzantineInputs[i], step: i, rank: 2})
+			w.add(Line{At: time.Duration(p.at), Host: h, From: []sim.HostID{src}, Text: "receives " + w.describeInput(i) + " and " + effect, byzantine: w.t.byzantineInputs[i], step: i, rank: 2})
 		}
-		i = p.from
+		i, effect = p.from, sendsPacket
 	}
-}
-
-func (w *storyBuilder) trigger(p *stepRecord) string {
-	if p.kind == kindBit(sim.OnDescribed) {
-		return "a local session description"
-	}
-	return [...]string{"its boot", "a new connection", "a closed connection", "a packet", "a drained send buffer", "a timer", "a client request", "a finished commit", "a disk read", "a finished job"}[min(int(p.kind), 9)]
 }
 
 // markWrongStep marks the line of the first wrong step, and adds one if there is none.
@@ -323,14 +353,18 @@ func (w *storyBuilder) markWrongStep() {
 	if w.x.opts.Parted != nil {
 		goes = "behaves differently"
 	}
-	l := Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: goes + " while handling " + w.trigger(p), Wrong: true, step: w.wrong, order: 2}
+	l := Line{At: time.Duration(p.at), Host: sim.HostID(p.host), Text: goes + " while handling " + w.describeInput(w.wrong), Wrong: true, step: w.wrong, order: 2}
 	if p.from >= 0 {
 		src := sim.HostID(w.t.steps[p.from].host)
 		w.involve(src)
 		l.From = []sim.HostID{src}
-		l.Text += fmt.Sprintf(" from %s, sent at %s", w.peer(src), clock(time.Duration(p.sent)))
+		l.Text += ", sent at " + clock(time.Duration(p.sent))
 		l.byzantine = w.t.byzantineInputs[w.wrong]
 	}
+	if a, applies := firstMatch(w.t.applied, func(a appliedOp) bool { return a.step == w.wrong }); applies {
+		l.Text += "; applies operation " + w.introduce(a.id)
+	}
+	l.isGuess = w.s.event == nil && len(w.s.hosts) > 0 && l.Host != w.s.hosts[0]
 	w.add(l)
 }
 

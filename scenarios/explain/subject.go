@@ -38,6 +38,8 @@ type subject struct {
 	slowest          *results.SlowWork // the work behind a failed bound on a delay, or nil
 	lostWrite        bool              // an acknowledged write is missing at the end; the violation has the time of the acknowledgement
 	privateTask      bool              // ops[0] is no operation but a private task, of which only notes exist
+	delivery         *criticalPath     // of ops[0] to the first host, if it came late or never
+	parting          *parting          // how the first host came to be apart from the others; may be nil
 }
 
 // subjectOp is an operation that the story follows.
@@ -45,9 +47,12 @@ type subjectOp struct {
 	id    op.ID
 	bytes []byte // nil if no host revealed them
 	kind  string
-	role  string // "task" or "result" for an operation of a compute acceptance; otherwise empty
+	role  string // "task" or "result" for an operation of a compute acceptance, or roleAncestor; otherwise empty
 	space op.SpaceID
 }
+
+// roleAncestor is the role of an operation for which the violation's operation waits.
+const roleAncestor = "ancestor"
 
 func (s *subject) known() bool { return len(s.ops) > 0 || s.request != 0 || s.event != nil }
 

@@ -11,7 +11,16 @@ import (
 func (r *Report) Text() string {
 	var b strings.Builder
 	v := &r.Verdict
-	b.WriteString(results.Row(r.word("changed ", "fails   "), results.Attribute(v.Checker, v.Why)))
+	if r.Cause != "" {
+		b.WriteString(results.Row("cause   ", r.Cause))
+	}
+	failure := results.Attribute(v.Checker, v.Why)
+	if r.defect != nil {
+		b.WriteString(results.Row("known   ", failure))
+		b.WriteString(results.Row("defect  ", r.describeDefect()))
+	} else {
+		b.WriteString(results.Row(r.word("changed ", "fails   "), failure))
+	}
 	if r.legend != "" {
 		b.WriteString(results.Row("hosts   ", r.legend))
 	}
@@ -63,7 +72,7 @@ func (r *Report) Text() string {
 func (r *Report) storyRow(n int, l *Line) string {
 	text := l.Text
 	if l.End {
-		text = endText(r.Verdict.Checker)
+		text = r.endText()
 	}
 	marks := []string{l.byzantineMark()}
 	if l.Lacks {
@@ -80,11 +89,19 @@ func (r *Report) storyRow(n int, l *Line) string {
 		width = max(width, results.Width(r.hosts.name(other.Host)))
 	}
 	head := fmt.Sprintf("%2d %11s  %-*s  ", n, clock(l.At), width, r.hosts.name(l.Host))
-	return strings.ReplaceAll(results.Row(head, text), glue, " ")
+	row := strings.ReplaceAll(results.Row(head, text), glue, " ")
+	if len(l.Changed) > 0 {
+		row += results.Row(strings.Repeat(" ", results.Width(head)), l.changedMark())
+	}
+	return row
 }
 
 // endText is the last line of a story.
-func endText(checker string) string {
+func (r *Report) endText() string {
+	checker := r.Verdict.Checker
+	if r.defect != nil {
+		return "violates " + r.defect.First.Property + ", by the known defect"
+	}
 	switch checker {
 	case panicChecker:
 		return "panics"
@@ -121,5 +138,8 @@ func (r *Report) word(parted, wrong string) string {
 
 // keyStepName names the step to which the story leads.
 func (r *Report) keyStepName() string {
+	if r.rootName != "" {
+		return r.rootName
+	}
 	return r.word("the first step that differs", "the first wrong step")
 }

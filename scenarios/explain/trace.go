@@ -2,11 +2,13 @@ package explain
 
 import (
 	"bytes"
+	"math"
 	"time"
 	"unsafe"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/idname"
 	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -34,6 +36,17 @@ type trace struct {
 	byzantineActions map[int32][]byzantineAction // by the step that took them
 	byzantineInputs  map[int32]string            // kind of Byzantine action, by the step that received its packet
 
+	opEvents       []opEvent
+	connections    []*connection
+	neighbourships []*neighbourship
+	exchanged      []*exchangedPacket
+	names          []string // of frames and timers; the first is empty
+	nameIDs        map[string]uint16
+
+	histories map[sim.HostID]map[op.ID]opHistory // see historiesAt
+	decoded   map[op.ID]*op.Operation            // see operation
+	store     *op.Store
+
 	state      hostSamples
 	inputs     []hostInput
 	attempts   []attempt
@@ -52,6 +65,8 @@ type clientRequest struct {
 	accepted time.Duration
 	durable  time.Duration // 0 if it was never reported durable
 	denial   step.DenialCode
+
+	durableStep int32
 }
 
 // stepRecord is one input that a host handled.
@@ -61,6 +76,8 @@ type stepRecord struct {
 	host    uint32
 	before  int32  // the host's previous step, or -1
 	from    int32  // the step that sent the packet; -1 for other inputs, and for packets that the world injected
+	origin  int32  // the step that began the commit, read or job that this one ends, or -1
+	name    uint16 // of its frame or timer: an index into trace.names
 	content uint16 // a few bits of the packet's hash
 	kind    uint8  // bit of sim.Kinds
 	changed bool   // it may have changed the host's operations, roles or blame
@@ -72,6 +89,16 @@ type hostState struct {
 	peers   []sim.HostID // by connection of the current boot
 	commits []commit     // pending commits that are strict or write one of the subject's operations
 	relaxed []int        // the subject's operations that a relaxed commit alone covers
+
+	connections map[step.Conn]*connection // that are open or being dialed
+	neighbours  []*neighbourship
+	begun       map[workID]int32 // the steps that began the commits, reads and jobs in progress
+}
+
+// workID identifies a commit, a read or a job by the kind of input that ends it.
+type workID struct {
+	ends sim.Kinds
+	id   uint64
 }
 
 // commit is a pending transaction.
@@ -88,6 +115,8 @@ type sentPacket struct {
 	send int32 // its index among the effects of the step
 	mark int   // index of the first mark of its sending
 	n    int   // how many marks
+
+	exchanged *exchangedPacket // may be nil
 }
 
 // authoredOp is what an author reported when it signed an operation.
@@ -137,7 +166,9 @@ const (
 
 func newTrace(s *subject) *trace {
 	return &trace{subject: s, packets: packetmatch.New[sentPacket](), authored: map[op.ID]authoredOp{},
-		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{}}
+		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{},
+		state: hostSamples{ofSenders: map[sim.HostID][]queueSample{}},
+		names: []string{""}, nameIDs: map[string]uint16{}, histories: map[sim.HostID]map[op.ID]opHistory{}, decoded: map[op.ID]*op.Operation{}}
 }
 
 func (t *trace) Name() string                { return "explain" }
@@ -145,7 +176,7 @@ func (t *trace) Verdict(sim.End) sim.Verdict { return sim.Verdict{Checked: len(t
 func (t *trace) Wants() sim.Kinds {
 	const inputs = sim.OnBoot | sim.OnConnUp | sim.OnConnDown | sim.OnPacket | sim.OnDrained | sim.OnTimer | sim.OnRequest | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone |
 		sim.OnDescribed
-	return inputs | packetmatch.Kinds | sim.OnSend | sim.OnCommit | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
+	return inputs | packetmatch.Kinds | sim.OnSend | sim.OnCommit | sim.OnRead | sim.OnRun | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
 }
 
 // size returns the memory of the trace in bytes.
@@ -159,13 +190,14 @@ func (t *trace) Observe(e *sim.Event) {
 		return
 	}
 	for int(e.Host) >= len(t.hosts) {
-		t.hosts = append(t.hosts, hostState{last: -1})
+		t.hosts = append(t.hosts, hostState{last: -1, begun: map[workID]int32{}})
 	}
 	t.packets.Track(e)
 	h := &t.hosts[e.Host]
 	at := h.boot + e.SinceBoot() // an effect happens when the host has finished it, not at the time of the step's input
 	switch e.Kind {
 	case sim.OnCrash:
+		t.trackConnections(e, h)
 		t.addMark(mark{what: markCrash, at: e.Key.At, step: h.last, host: e.Host, op: -1, text: e.What})
 		return
 	case sim.OnPanic:
@@ -175,6 +207,7 @@ func (t *trace) Observe(e *sim.Event) {
 	if e.Effect == nil {
 		t.onInput(e, h)
 	}
+	t.trackConnections(e, h)
 	if (t.subject.liveness || t.subject.slowWrite != nil && t.subject.slowest != nil) && e.Host == t.subject.watch {
 		t.onWatchedEvent(e, h)
 	}
@@ -186,7 +219,12 @@ func (t *trace) Observe(e *sim.Event) {
 	case *step.Send:
 		t.onSend(h, e, at, x)
 	case *step.Commit:
+		h.begun[workID{sim.OnCommitted, x.ID}] = h.last
 		t.onCommit(h, e.Host, at, x)
+	case *step.Read:
+		h.begun[workID{sim.OnLoaded, x.ID}] = h.last
+	case *step.Run:
+		h.begun[workID{sim.OnJobDone, x.ID}] = h.last
 	case *step.Reply:
 		t.onReply(e.Host, at, x)
 		if t.subject.request == x.Request && t.subject.requestHost == e.Host {
@@ -204,15 +242,34 @@ func (h *hostState) setPeer(c step.Conn, peer sim.HostID) {
 	h.peers[c] = peer
 }
 
+// endWork returns the step that began what an input ends, or -1.
+func (h *hostState) endWork(kind sim.Kinds, id uint64) int32 {
+	origin, known := h.begun[workID{kind, id}]
+	if !known {
+		return -1
+	}
+	delete(h.begun, workID{kind, id})
+	return origin
+}
+
+// nameID returns the index of a name. An external node may have more timers than fit, and the further ones get no name.
+func (t *trace) nameID(name string) uint16 {
+	if t.nameIDs[name] == 0 && len(t.names) <= math.MaxUint16 {
+		t.nameIDs[name] = uint16(len(t.names))
+		t.names = append(t.names, name)
+	}
+	return t.nameIDs[name]
+}
+
 func (t *trace) onInput(e *sim.Event, h *hostState) {
-	r := stepRecord{at: int64(e.Key.At), src: int64(e.Key.Src) << 32, host: uint32(e.Host), before: h.last, from: -1, kind: kindBit(e.Kind)}
+	r := stepRecord{at: int64(e.Key.At), src: int64(e.Key.Src) << 32, host: uint32(e.Host), before: h.last, from: -1, origin: -1, kind: kindBit(e.Kind)}
 	if e.Key.Src != 0 {
 		r.src |= int64(e.Key.N)
 	}
 	i := int32(len(t.steps))
 	switch x := e.Input.(type) {
 	case *step.Boot:
-		*h = hostState{boot: e.Key.At, last: h.last, peers: h.peers[:0]}
+		*h = hostState{boot: e.Key.At, last: h.last, peers: h.peers[:0], begun: map[workID]int32{}}
 		r.changed = true
 		if x.Life > 1 {
 			t.addMark(mark{what: markBoot, at: e.Key.At, step: i, host: e.Host, op: -1, n: int64(x.Life)})
@@ -223,8 +280,16 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 	case *step.ConnDown:
 		t.markLink(markConnDown, e, h, x.Conn, i)
 	case *step.Committed:
+		r.origin = h.endWork(e.Kind, x.ID)
 		t.onCommitted(h, e, x, i)
+	case *step.Loaded:
+		r.origin = h.endWork(e.Kind, x.ID)
+	case *step.JobDone:
+		r.origin = h.endWork(e.Kind, x.ID)
+	case *step.Timer:
+		r.name = t.nameID(idname.Timer(x.ID))
 	case *step.Packet:
+		r.name = t.nameID(wire.KindName(x.Bytes))
 		t.onPacket(e, &r, i, x.Bytes)
 	case *step.Request:
 		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i, waited: e.Waited})
@@ -242,7 +307,8 @@ func (t *trace) onSend(h *hostState, e *sim.Event, at time.Duration, x *step.Sen
 	}
 	first := len(t.marks)
 	t.markPacket(mark{what: markSent, at: at, step: h.last, host: e.Host, peer: h.peers[x.Conn]}, x.Bytes)
-	t.packets.Sent(e, sentPacket{at: at, step: h.last, send: int32(e.Index), mark: first, n: len(t.marks) - first})
+	t.packets.Sent(e, sentPacket{at: at, step: h.last, send: int32(e.Index), mark: first, n: len(t.marks) - first,
+		exchanged: t.keepExchanged(h, e.Host, at, x)})
 }
 
 // onPacket marks a packet's arrival in step i, and links that step to the sending one. A fragmented frame arrives with its
@@ -253,6 +319,9 @@ func (t *trace) onPacket(e *sim.Event, r *stepRecord, i int32, b []byte) {
 		r.from, r.sent = sent.step, int64(sent.at)
 		if kind := t.byzantineActionIn(sent.step, sent.send); kind != "" {
 			t.byzantineInputs[i] = kind
+		}
+		if p := sent.exchanged; p != nil && p.arrivedIn < 0 {
+			p.arrived, p.arrivedIn = e.Key.At, i
 		}
 		for k := range sent.n {
 			t.marks[sent.mark+k].delivered = true
@@ -302,6 +371,7 @@ func (t *trace) onNote(h *hostState, host sim.HostID, at time.Duration, n *step.
 	case step.NoteBlamed, step.NoteRecovered, step.NoteRefused:
 		t.steps[h.last].changed = true
 	}
+	t.onOperationNote(h, n)
 	if i := t.subject.index(n.Op); i >= 0 {
 		t.addMark(mark{what: n.Kind.String(), at: at, step: h.last, host: host, peer: sim.HostOf(n.Peer), op: i, text: n.Text + receiptSenders(n), n: n.N})
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -21,6 +22,8 @@ const queueSamples = 100
 type hostSamples struct {
 	queues      []queueSample
 	invalidated map[op.ID]bool // at the latest sample
+
+	ofSenders map[sim.HostID][]queueSample // the queues of subject.slowSenders
 }
 
 // queueSample holds a host's queues at one time, by name.
@@ -50,24 +53,17 @@ func (x *explainer) samplesFor(s *subject) []time.Duration {
 	return slices.Compact(samples)
 }
 
-// Sample reads the failing host's queues, and the operations that it has invalidated.
+// Sample reads the queues of the failing host and of the slow senders, and the operations that the failing host has invalidated.
 func (t *trace) Sample(at time.Duration, v sim.View) {
 	h := cmp.Or(t.subject.watch, cmp.Or(t.subject.hosts...))
 	if h == 0 || at > t.subject.at {
 		return
 	}
-	inspect := func(query string) []byte {
-		answer := v.Inspect(h, query)
-		return bytes.Clone(answer[min(1, len(answer)):]) // without the version
+	inspect := func(query string) []byte { return inspectHost(v, h, query) }
+	t.state.queues = append(t.state.queues, sampleQueues(v, h, at))
+	for _, sender := range t.subject.slowSenders() {
+		t.state.ofSenders[sender] = append(t.state.ofSenders[sender], sampleQueues(v, sender, at))
 	}
-	sample := queueSample{at, map[string]queue{}}
-	for line := range strings.Lines(string(inspect(step.InspectQueues))) {
-		var name string
-		var q queue
-		_, _ = fmt.Sscan(line, &name, &q.length, &q.limit) // the limit "-" stays 0
-		sample.queues[name] = q
-	}
-	t.state.queues = append(t.state.queues, sample)
 	const idBytes = len(op.ID{})
 	t.state.invalidated = map[op.ID]bool{}
 	for space := range slices.Chunk(inspect(step.InspectSpaces), idBytes) {
@@ -75,4 +71,61 @@ func (t *trace) Sample(at time.Duration, v sim.View) {
 			t.state.invalidated[op.ID(ids)] = true
 		}
 	}
+}
+
+func inspectHost(v sim.View, h sim.HostID, query string) []byte {
+	answer := v.Inspect(h, query)
+	return bytes.Clone(answer[min(1, len(answer)):]) // without the version
+}
+
+func sampleQueues(v sim.View, h sim.HostID, at time.Duration) queueSample {
+	sample := queueSample{at, map[string]queue{}}
+	for line := range strings.Lines(string(inspectHost(v, h, step.InspectQueues))) {
+		var name string
+		var q queue
+		_, _ = fmt.Sscan(line, &name, &q.length, &q.limit) // the limit "-" stays 0
+		sample.queues[name] = q
+	}
+	return sample
+}
+
+// slowSenders returns the hosts that have the awaited operation for long before they send it.
+func (s *subject) slowSenders() (senders []sim.HostID) {
+	if s.slowWrite != nil {
+		return []sim.HostID{s.slowWrite.host}
+	}
+	if s.delivery == nil {
+		return nil
+	}
+	for _, x := range s.delivery.waits {
+		if x.kind == waitUnsent && x.length() >= longWait {
+			senders = withHost(senders, x.from)
+		}
+	}
+	return senders
+}
+
+// describeFullQueue names the queue of a wait's sender that is most often at its limit, if that is so in most samples of the wait.
+func (t *trace) describeFullQueue(x wait) string {
+	const minSamples = 3
+	samples, full, limits := 0, map[string]int{}, map[string]int{}
+	for _, s := range t.state.ofSenders[x.from] {
+		if s.at < x.begin || s.at > x.end {
+			continue
+		}
+		samples++
+		for name, q := range s.queues {
+			if q.isFull() {
+				full[name], limits[name] = full[name]+1, q.limit
+			}
+		}
+	}
+	if samples < minSamples || len(full) == 0 || x.kind == waitTransit {
+		return ""
+	}
+	name := slices.MaxFunc(slices.Sorted(maps.Keys(full)), func(a, b string) int { return cmp.Compare(full[a], full[b]) })
+	if 2*full[name] <= samples {
+		return ""
+	}
+	return fmt.Sprintf("the queue %s of host %d is at its limit of %d in %d of %d samples", name, x.from, limits[name], full[name], samples)
 }

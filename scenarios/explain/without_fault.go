@@ -160,7 +160,7 @@ func (p *stepRecord) coincides(q *stepRecord) bool {
 
 func (t *trace) describeStep(i int32) string {
 	p := &t.steps[i]
-	text := (&storyBuilder{}).trigger(p)
+	text := p.inputName()
 	if p.from >= 0 {
 		text += fmt.Sprintf(" from host %d", t.steps[p.from].host)
 	}

@@ -70,6 +70,7 @@ func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error
 			if w < 0 {
 				return -1, nil
 			}
+			w = s.preferChange(t, w)
 			return w, x.findDivergence(r, s, t, w)
 		}
 		later, _ := slices.BinarySearch(moments, at+1)
@@ -92,6 +93,17 @@ func (s *subject) lastCandidate(t *trace, from, to time.Duration) int32 {
 		}
 	}
 	return elsewhere
+}
+
+// preferChange returns the step to blame for a wrong state that first shows after some step. No sample sees a host between steps that
+// follow each other at once, so among those it is the last that changed a replica.
+func (s *subject) preferChange(t *trace, last int32) int32 {
+	for i := last; s.dependsOnState() && i >= 0 && t.timeOf(last)-t.timeOf(i) <= time.Millisecond; i = t.steps[i].before {
+		if t.steps[i].changed {
+			return i
+		}
+	}
+	return last
 }
 
 // mayBeWrong reports whether a step may have caused what a sample shows. A host announces changes of its replicas, but not those

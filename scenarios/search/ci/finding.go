@@ -349,6 +349,9 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 	if f.difference != nil || share > 0 && time.Duration(rec.Cost.Wall)*moments*tries/time.Duration(r.Jobs) > share/6 {
 		o.Moments = 0
 	}
+	if r.directs() {
+		o.ChangedLines = r.director.ChangedLines(ctx)
+	}
 	o.Set.Limits.MaxMem = r.MaxMem
 	o.Set.Stop = stopWith(ctx, "its share of the budget was used up")
 	story, err := explain.Run(savingLog(plan, f.Dir), o)

@@ -1,0 +1,205 @@
+package explain
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
+)
+
+func reportOf(t *testing.T, p *scenarios.PlanFile, opts Options) *Report {
+	t.Helper()
+	r, err := Run(p.Run, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Log("\n" + r.Text())
+	return r
+}
+
+// TestCausesOnTheNodeOfV06 explains real failures of a released node, which stay when the node of the checkout is repaired. Only the
+// flooder is built on the checkout's node, so the numbers of its plan may vary.
+func TestCausesOnTheNodeOfV06(t *testing.T) {
+	slow.Skip(t)
+	for _, c := range []struct{ plan, cause, story string }{
+		{"ancestors-evicted-after-a-receipt",
+			`^host 7 evicts operation 9935b46ccc7c .* an ancestor of c4355c6772f0, from its disk at 52\.0\d+s, under the fault full-disk of 52\.0+s, ` +
+				`and so loses it in its restart at 57\.9\d+s; hosts 1 and 3 lost it .* out of reach \(the fault offline\)$`,
+			`evicts ancestor 9935b46ccc7c \(graph.edit\) from its disk <- the loss .* goes down: tab crash .* for its ancestor 9935b46ccc7c`},
+		{"largest-operations-on-a-slow-downlink",
+			`^host 6 buffers operation \w+ .* ancestor \w+ \(graph.edit, 65.5 kB, from Byzantine host 8\), which is held up for \d{3} s ` +
+				`by the full downlink of host 6 \(64 kbit/s: \d+ % push frames; \d+ % from Byzantine host 8; [4-7]\d % repeats\)`,
+			`wait \d{3} s from 8\.18\d+s: .* is on its way .* link .* % push, \d+ % gossip, .* % from host 8, \d+ % from host 4`},
+		{"probe-on-a-distant-link",
+			`host 1 closes its connection to host 2 while handling the timer maintain-membership, with no answer yet to its neighbour frame ` +
+				`of 5 s before on a round trip of 5\.94 s`,
+			`141\.48\d+s host 2 \(owners\) sends a shuffle frame to host 1, which is dropped .* answers with a welcome frame`},
+	} {
+		t.Run(c.plan, func(t *testing.T) {
+			file := filepath.Join("testdata", "v0.6", c.plan+".yaml")
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			p, err := scenarios.ReadPlan(file, text)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r := reportOf(t, p, Options{})
+			requireMatch(t, r.Cause, c.cause)
+			requireMatch(t, r.Text(), `^cause .*`+c.story)
+			if len(r.Story) > 14 {
+				t.Errorf("%d lines are more than about a dozen", len(r.Story))
+			}
+		})
+	}
+}
+
+func TestKnownDefectOfARelease(t *testing.T) {
+	slow.Skip(t)
+	s, err := scenarios.Load("../testdata/defects/receipt-on-a-half-full-disk.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Against: "v0.5", AgainstShare: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := reportOf(t, p, Options{Moments: 2, Tries: 1})
+	requireMatch(t, r.Text(), `^cause host 4 keeps operation \w+ .* in memory only.* known convergence/acknowledged-writes: .* `+
+		`defect v0\.5 .* \(receipts-without-ancestors\).* stable fails with 3 of 3`)
+	if r.Record.Outcome != results.Pass || !HasFailure(r.Record) {
+		t.Errorf("want a run that passes and has something to explain, got %s", r.Record.Outcome)
+	}
+}
+
+func TestAFailureComesBeforeAKnownDefect(t *testing.T) {
+	known := results.KnownDefect{Defect: "old", First: results.Violation{Property: "gone/text", What: "it stays", At: 1}}
+	rec := &results.Record{Verdicts: []results.Verdict{
+		{Checker: "gone", Outcome: results.Pass, Known: []results.KnownDefect{known}},
+		{Checker: "policy", Outcome: results.Fail, Why: "bad", At: 2},
+	}}
+	for name, want := range map[string]string{"": "bad", "gone": "gone/text: it stays", "gone/text": "gone/text: it stays"} {
+		v, err := (&explainer{rec: rec, opts: Options{Checker: name}}).chooseVerdict()
+		if err != nil || v.Why != want {
+			t.Errorf("--checker %q: want %q, got %+v (%v)", name, want, v, err)
+		}
+	}
+}
+
+// backlogBehind has an author with a backlog of 200 kB, whose bound on durability fails. Its uplink and the faults are left open.
+func backlogBehind(t *testing.T, uplink, faults string) *scenarios.PlanFile {
+	return planOf(t, `
+duration: 20s
+network: {latency: 20ms, bandwidth: true}
+groups: [{name: ann, count: 1, role: owner, up: `+uplink+`}, {name: others, count: 3, role: member}]
+work: [{kind: broadcasts, groups: [ann], operations: 40, begin: 3s, every: 10ms, bytes: 5000}]
+faults: [`+faults+`]
+assert:
+  - {name: delivery, metric: delivery p100, below: 1s}
+  - {name: durable, metric: time to durable p100, below: 1s}`)
+}
+
+// TestWhereTheTimeWent delays the same work in different ways. Each must be named, and none of the others.
+func TestWhereTheTimeWent(t *testing.T) {
+	both := []string{"delivery", "durable"}
+	for _, c := range []struct {
+		name, uplink, faults, cause, not string
+		bounds                           []string
+	}{
+		{"link", "256 kbit/s", "", `by the full uplink of host \d \(256 kbit/s: \d+ % \w+ frames.* repeats\); ahead of it is a backlog of \d+`, "the fault", both},
+		{"partition", "50 Mbit/s", "{kind: partition, groups: [ann], begin: 2s, end: 12s}", `by the fault partition$`, "the full", both},
+		{"disk", "50 Mbit/s", "{kind: stalled-disk, groups: [ann], begin: 2s, end: 12s}", `by the fault stalled-disk$`, "the full", both[1:]},
+	} {
+		for _, bound := range c.bounds {
+			t.Run(c.name+"/"+bound, func(t *testing.T) {
+				r := reportOf(t, backlogBehind(t, c.uplink, c.faults), Options{Checker: "assertions/" + bound})
+				requireMatch(t, r.Cause, c.cause)
+				if strings.Contains(strings.Join(strings.Fields(r.Text()), " "), "by "+c.not) {
+					t.Errorf("the story blames %s", c.not)
+				}
+			})
+		}
+	}
+}
+
+// TestAFaultIsNoCauseOfAMissedDeadline has nodes that stop sending operations during a partition, for which the deadline allows.
+func TestAFaultIsNoCauseOfAMissedDeadline(t *testing.T) {
+	p := planOf(t, strings.Replace(bobCutOff, "end: 8s", "end: 20s", 1)+"steps: [{at: 5s, by: ann, do: graph_create, with: {type: note}}]")
+	mute := givesUp{from: 6 * time.Second, drops: func(b []byte) bool { return len(b) > 200 }}
+	r := reportOf(t, p, Options{Checker: "delivery/eventual-delivery", Set: mute.settings()})
+	requireMatch(t, r.Cause, `the longest part of the delay, host \d lacks operation \w+, which host \d holds, held up by no known obstacle$`)
+	requireMatch(t, r.Text(), `wait .* by no known obstacle.* by the fault partition`)
+}
+
+// TestOneRequestThroughout has many late writes, of which the violation names one. The others are only counted.
+func TestOneRequestThroughout(t *testing.T) {
+	p := backlogBehind(t, "50 Mbit/s", "")
+	p.Scenario.About = shrunk.About("durability/durable-latency: late")
+	mute := givesUp{drops: func(b []byte) bool { return wire.Class(b) == wire.ClassReceipt }}
+	r := reportOf(t, p, Options{Checker: "durability/durable-latency", Set: mute.settings()})
+	i := slices.IndexFunc(r.Story, func(l Line) bool {
+		return strings.HasPrefix(l.Text, "signs operation "+r.Verdict.FirstViolation().Ops[0][:12])
+	})
+	j := slices.IndexFunc(r.Story, func(l Line) bool { return l.request != nil && l.request.id == r.Verdict.FirstViolation().Request })
+	if i < 0 || j < 0 || r.Story[i].step != r.Story[j].step {
+		t.Error("the story does not have the violation's request and the signing of its operation")
+	}
+	requireMatch(t, r.Text(), `the plan has \d\d other requests: \d\d graph_create`)
+}
+
+func TestTheViolationsRequestIsNotReplacedByASlowerOne(t *testing.T) {
+	named, slower := clientRequest{host: 1, id: 1, accepted: time.Second, durable: 4 * time.Second}, clientRequest{host: 1, id: 2, accepted: time.Second}
+	s := &subject{requestHost: 1, request: named.id, within: 2 * time.Second, at: time.Minute}
+	s.pickSlowWrite(&trace{requests: []clientRequest{named, slower}}, &explainer{rec: &results.Record{}, view: honest{}})
+	if s.request != named.id || s.slowWrite.id != named.id {
+		t.Errorf("the story follows request %d", s.request)
+	}
+}
+
+func TestChangedLines(t *testing.T) {
+	explain := func(changed ChangedLines) *Report {
+		r, err := Run(small(t), Options{Set: plant("deaf"), ChangedLines: changed})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return r
+	}
+	plain := explain(nil)
+	wrong, _ := firstMatch(plain.Story, func(l Line) bool { return l.Wrong })
+	r := explain(func(_ *scenarios.PlanFile, _ *results.Record, steps []int) ([][]string, error) {
+		lines := make([][]string, len(steps))
+		lines[slices.Index(steps, int(wrong.step))] = []string{"node/a.go:1", "node/a.go:2", "node/b.go:3", "node/b.go:4"}
+		return lines, nil
+	})
+	const mark = "[changed code ran: node/a.go:1, node/a.go:2, node/b.go:3 and 1 more]"
+	text := strings.Join(strings.Fields(r.Text()), " ")
+	if !strings.Contains(text, "<- the first wrong step "+mark) || strings.Count(text, "[changed") != 1 || !strings.Contains(r.Lanes(), "node/b.go:3") {
+		t.Errorf("want the wrong step alone marked, got\n%s", r.Text())
+	}
+	none := explain(func(_ *scenarios.PlanFile, _ *results.Record, steps []int) ([][]string, error) {
+		return make([][]string, len(steps)), nil
+	})
+	requireMatch(t, none.Text(), `change no step of this story ran a changed line`)
+	failed := explain(func(*scenarios.PlanFile, *results.Record, []int) ([][]string, error) {
+		return nil, errors.New("no child")
+	})
+	requireMatch(t, failed.Text(), `not marked: no child`)
+}
+
+func TestIntervals(t *testing.T) {
+	got := intervals{{8, 12}, {0, 3}, {2, 6}, {7, 7}}.merged().without(intervals{{11, never}, {1, 2}, {5, 9}})
+	if want := (intervals{{0, 1}, {2, 5}, {9, 11}}); !reflect.DeepEqual(got, want) || got.length() != 6 {
+		t.Errorf("want %v, got %v", want, got)
+	}
+}

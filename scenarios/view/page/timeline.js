@@ -10,7 +10,8 @@ export class Timeline {
   constructor(box, run, go) {
     Object.assign(this, {box, run, go, at: 0});
     this.quiet = run.calm; // where the smaller scale may begin
-    this.spare(Math.max(0, ...run.verdicts.filter(v => v.outcome === 'fail').map(v => v.at)));
+    const failures = run.verdicts.filter(v => v.outcome === 'fail' && v.at < run.end); // a final check does not say when things went wrong
+    this.spare(Math.max(0, ...failures.map(v => v.at)));
     new ResizeObserver(() => this.draw()).observe(box);
   }
 

@@ -85,7 +85,7 @@ async function checkLargest(page) {
   const [arrival] = (await api(page, 'search?kind=packet&host=6&from=100s')).found;
   await page.evaluate(hash => { location.hash = hash; }, `host=6&event=${arrival.key}&tab=network`);
   await page.locator('.packet', {hasText: "in the downlink's queue"}).waitFor();
-  await page.locator('#older').scrollIntoViewIfNeeded();
+  await page.locator('#log li').first().scrollIntoViewIfNeeded();
   await assertAccessible(page, 'largest-waits');
 }
 

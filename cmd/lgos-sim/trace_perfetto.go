@@ -19,8 +19,9 @@ func (o *traceOutput) runForPerfetto(t *target, set scenarios.Settings, tracer *
 		return err
 	}
 	o.hosts = stage.Hosts
-	links := linkload.New()
-	set.Links = links
+	links := linkload.NewOrigins()
+	set.Links, o.perfetto.Origins = links, links
+	set.ConcurrentCheckers = false // Origins needs each event at once
 	outcome, err := t.run(set)
 	if err != nil || outcome.Result.Problem.Code == sim.Hung { // the stuck call may still be recording
 		return err
@@ -39,7 +40,7 @@ func (o *traceOutput) runForPerfetto(t *target, set scenarios.Settings, tracer *
 	period := traceevent.Period{From: tracer.From, To: min(end, cmp.Or(tracer.To, end))}
 	o.perfetto.WriteFaults(activeFaults(outcome, plan.Plan.Calm), period)
 	o.perfetto.WriteViolations(outcome.Record.Verdicts, period)
-	o.perfetto.WriteLinks(links, hosts, period)
+	o.perfetto.WriteLinks(links.Recorder, hosts, period)
 	return nil
 }
 

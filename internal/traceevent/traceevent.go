@@ -15,6 +15,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/linkload"
 	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -23,6 +24,9 @@ import (
 type Writer struct {
 	Timers bool // whether Write adds the setting and firing of timers, which are most of the events of a quiet run
 
+	// Origins, if not nil, observes the run's links and links each arrival to its send. Otherwise packets are matched by their bytes.
+	Origins *linkload.Origins
+
 	out      io.Writer
 	hostName func(sim.HostID) string
 	err      error
@@ -30,6 +34,7 @@ type Writer struct {
 
 	hosts   map[sim.HostID]*hostState
 	packets *packetmatch.Matcher[*flow]
+	written map[sendID]*flow // with Origins: the sends that the trace has
 	flows   int
 	current *flow // of the event that was observed last; nil unless that is a send or its arrival
 }
@@ -44,6 +49,11 @@ type hostState struct {
 
 // flow is a sent packet. Its id is 0 if the trace leaves the send out.
 type flow struct{ id int }
+
+type sendID struct {
+	host   sim.HostID
+	serial uint32
+}
 
 // record is an element of traceEvents.
 type record struct {
@@ -91,27 +101,37 @@ const (
 
 // New returns a writer. hostName gives the name of a host's track.
 func New(out io.Writer, hostName func(sim.HostID) string) *Writer {
-	return &Writer{out: out, hostName: hostName, hosts: map[sim.HostID]*hostState{}, packets: packetmatch.New[*flow]()}
+	return &Writer{out: out, hostName: hostName, hosts: map[sim.HostID]*hostState{}, packets: packetmatch.New[*flow](), written: map[sendID]*flow{}}
 }
 
 // Observe follows an event, whether or not it is written.
 func (w *Writer) Observe(e *sim.Event) {
 	h := w.host(e.Host)
-	w.packets.Track(e)
-	w.current = nil
-	switch e.Kind {
-	case sim.OnBoot:
+	if e.Kind == sim.OnBoot {
 		h.boot = e.Key.At - e.SinceBoot()
-	case sim.OnSend:
-		w.current = &flow{}
-		w.packets.Sent(e, w.current)
-	case sim.OnPacket:
-		w.current, _ = w.packets.Arrived(e)
 	}
+	w.current = w.flowOf(e)
 	if h.input != nil && e.Effect != nil && e.Key == h.step {
 		*h.input.Duration = max(0, microseconds(h.timeOf(e))-h.input.At)
 		w.flush(h)
 	}
+}
+
+// flowOf returns the flow of a send or of its arrival, or nil.
+func (w *Writer) flowOf(e *sim.Event) (f *flow) {
+	w.packets.Track(e)
+	switch {
+	case e.Kind == sim.OnSend:
+		f = &flow{}
+		if w.Origins == nil {
+			w.packets.Sent(e, f)
+		}
+	case e.Kind == sim.OnPacket && w.Origins != nil:
+		f = w.written[sendID{e.Key.Src, w.Origins.Take(e)}]
+	case e.Kind == sim.OnPacket:
+		f, _ = w.packets.Arrived(e)
+	}
+	return f
 }
 
 func (w *Writer) host(id sim.HostID) *hostState {
@@ -162,6 +182,9 @@ func (w *Writer) addFlow(r *record, kind sim.Kinds) {
 	if kind == sim.OnSend {
 		w.flows++
 		w.current.id = w.flows
+	}
+	if from := sim.HostID(r.Thread); kind == sim.OnSend && w.Origins != nil {
+		w.written[sendID{from, w.Origins.Sends(from) + 1}] = w.current
 	}
 	if w.current == nil || w.current.id == 0 {
 		return

@@ -12,7 +12,6 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/internal/linkload"
-	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -93,10 +92,9 @@ type index struct {
 	encoded     map[uint32]extent     // the bytes of the operations that a note contained
 	downtimes   map[uint32][]downtime // by host
 	packetKinds []string
-	matcher     *packetmatch.Matcher[sendID]
 	dialed      map[hostConn]sim.HostID
 	requests    map[uint64]requestPlace // by id
-	links       *linkload.Recorder      // empty for a recording
+	links       *linkload.Origins       // empty for a recording
 	end         time.Duration           // of the run
 }
 
@@ -114,7 +112,7 @@ func newIndex() (*index, error) {
 	return &index{
 		tape: t, texts: []string{""}, textOf: map[string]uint32{"": 0}, opOf: map[op.ID]uint32{},
 		operations: map[shortID]uint32{}, encoded: map[uint32]extent{}, downtimes: map[uint32][]downtime{},
-		matcher: packetmatch.New[sendID](), dialed: map[hostConn]sim.HostID{}, requests: map[uint64]requestPlace{}, links: linkload.New(),
+		dialed: map[hostConn]sim.HostID{}, requests: map[uint64]requestPlace{}, links: linkload.NewOrigins(),
 	}, nil
 }
 
@@ -131,7 +129,7 @@ func (x *index) Name() string                   { return "view" }
 func (x *index) Sample(time.Duration, sim.View) {}
 func (x *index) Verdict(sim.End) sim.Verdict    { return sim.Verdict{Checked: x.entries()} }
 func (x *index) Wants() sim.Kinds {
-	return sim.OnClose | sim.OnReply | sim.OnNote | sim.OnUnissued | sim.OnPanic | sim.OnFault | sim.OnSend | sim.OnPacket | packetmatch.Kinds
+	return sim.OnClose | sim.OnReply | sim.OnNote | sim.OnUnissued | sim.OnPanic | sim.OnFault | sim.OnSend | sim.OnPacket | sim.OnDial
 }
 
 // Err returns any error of the tape's file. After one, the run should be stopped.
@@ -268,7 +266,6 @@ func (x *index) Crash(h sim.HostID, k sim.Key, mode sim.CrashMode) {
 
 // Observe indexes the events that are not inputs, and links packets to their sends.
 func (x *index) Observe(ev *sim.Event) {
-	x.matcher.Track(ev)
 	e := entry{at: int64(ev.Key.At), host: uint32(ev.Host), n: x.tape.tracks[ev.Host].n}
 	switch ev.Kind {
 	case sim.OnPacket:
@@ -314,7 +311,7 @@ func (x *index) Observe(ev *sim.Event) {
 
 // finish ends the recording and returns any error of the tape's file.
 func (x *index) finish() error {
-	x.textOf, x.opOf, x.matcher, x.dialed = nil, nil, nil, nil
+	x.textOf, x.opOf, x.dialed = nil, nil, nil
 	return x.tape.finish()
 }
 

@@ -20,21 +20,19 @@ type hostConn struct {
 	conn step.Conn
 }
 
-// observeSend records a send on its host's tape.
+// observeSend records a send on its host's tape, which numbers the sends as the links' observer does.
 func (x *index) observeSend(ev *sim.Event, s *step.Send, at time.Duration) {
 	to := sim.HostID(x.now.peer(uint32(ev.Host), uint32(s.Conn)))
 	if to == 0 { // the reliable channel accepts packets before the connection is open
 		to = x.dialed[hostConn{ev.Host, s.Conn}]
 	}
-	serial := x.tape.send(ev.Host, to, at-ev.Key.At, x.notePacketKind(s.Bytes), len(s.Bytes))
-	x.matcher.Sent(ev, sendID{ev.Host, serial})
+	x.tape.send(ev.Host, to, at-ev.Key.At, x.notePacketKind(s.Bytes), len(s.Bytes))
 }
 
 // observePacket links the input that was just recorded to its send.
 func (x *index) observePacket(ev *sim.Event) {
-	id, found := x.matcher.Arrived(ev)
-	if found && id.host == ev.Key.Src {
-		x.tape.arrive(ev.Host, id)
+	if serial := x.links.Take(ev); serial > 0 {
+		x.tape.arrive(ev.Host, sendID{ev.Key.Src, serial})
 	}
 }
 

@@ -83,7 +83,7 @@ func (v *Viewer) serveLinks(q url.Values) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	links := v.index.links
+	links := v.index.links.Recorder
 	a := &linksResponse{
 		Down:   describeLink(links, linkload.Link{Host: h, Direction: linkload.Down}, from, to),
 		Up:     describeLink(links, linkload.Link{Host: h, Direction: linkload.Up}, from, to),
@@ -169,7 +169,7 @@ func (x *index) wayOf(from, to sim.HostID, serial uint32, sent time.Duration) (m
 	return m, false
 }
 
-// describeFate says what became of a send to which no step is linked.
+// describeFate says what became of a send that no step received.
 func (x *index) describeFate(from sim.HostID, s *send) string {
 	if loss := x.links.LossOf(from, s.serial); loss != nil {
 		return "never arrives: " + loss.String()
@@ -177,7 +177,7 @@ func (x *index) describeFate(from sim.HostID, s *send) string {
 	if m, _ := x.wayOf(from, s.to, s.serial, s.at); m.Arrived == 0 || m.Arrived > x.end {
 		return "still on its way when the run ends"
 	}
-	return "reaches its host, but no step is linked to it: it was corrupted, an equal packet followed it, or the host was still busy"
+	return "still waits for its host when the run ends"
 }
 
 // leastWait is the shortest wait that is worth naming.

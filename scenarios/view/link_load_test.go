@@ -91,6 +91,20 @@ func TestFullLink(t *testing.T) {
 	}
 }
 
+// Host 6 is sent the same frontier every few seconds, and each waits for up to a minute.
+func TestEqualPacketsKeepTheirSends(t *testing.T) {
+	longest := int64(0)
+	for _, m := range ask[lanesResponse](t, largest(t), "/api/lanes", "hosts", "4,6,8", "from", "0s", "to", "200s", "kind", "frontier").Messages {
+		longest = max(longest, m.To.At-m.Sent)
+		if m.Lost && !strings.HasPrefix(m.Fate, "never arrives: ") {
+			t.Fatalf("%+v is drawn as lost", m)
+		}
+	}
+	if time.Duration(longest) < 30*time.Second {
+		t.Errorf("no frontier takes more than %v", time.Duration(longest))
+	}
+}
+
 func TestLossesHaveCauses(t *testing.T) {
 	v := evicted(t)
 	var fates []string

@@ -29,8 +29,8 @@ type message struct {
 	Sent int64   `json:"sent"` // when the sending step ended; the time of arrival if that step is unknown
 	Kind string  `json:"kind"`
 	Size int     `json:"size"`
-	Lost bool    `json:"lost,omitempty"` // no step is linked to it
-	Fate string  `json:"fate,omitempty"` // why that is
+	Lost bool    `json:"lost,omitempty"` // it did not arrive during the run
+	Fate string  `json:"fate,omitempty"` // why not
 }
 
 // packetKind names the class of a packet. A fragment has the class of its frame.

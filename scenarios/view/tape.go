@@ -225,13 +225,12 @@ func (t *tape) Input(h sim.HostID, x *sim.Taken) {
 	k.open = b
 }
 
-// send records a send of a host's latest step, and returns its serial number.
-func (t *tape) send(h, to sim.HostID, delay time.Duration, kind uint32, size int) uint32 {
+// send records a send of a host's latest step.
+func (t *tape) send(h, to sim.HostID, delay time.Duration, kind uint32, size int) {
 	k := &t.tracks[h]
 	b := binary.AppendVarint(binary.AppendUvarint(append(k.open, itemSend), uint64(to)), int64(delay))
 	k.open = binary.AppendUvarint(binary.AppendUvarint(b, uint64(kind)), uint64(size))
 	k.arrived = append(k.arrived, false)
-	return uint32(len(k.arrived))
 }
 
 // arrive records that a host's latest input is the packet of a send.

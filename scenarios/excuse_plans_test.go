@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"bytes"
 	"maps"
 	"os"
 	"path/filepath"
@@ -12,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // excusePlansDir has a folder for each checker of checkersWithExcusePlans, with a plan or a scenario NAME.yaml for each excuse.
@@ -61,45 +61,50 @@ func TestEachExcuseHasAPlan(t *testing.T) {
 	}
 }
 
-// TestPlansNeedTheirExcuses checks that the plan of each excuse passes, and fails without it.
+// TestPlansNeedTheirExcuses checks that, at some network seed, the plan of each excuse passes and fails without it.
 func TestPlansNeedTheirExcuses(t *testing.T) {
 	slow.Skip(t)
 	plans := excusePlans(t)
 	for _, id := range slices.Sorted(maps.Keys(plans)) {
 		t.Run(id, func(t *testing.T) {
-			if ok, why := Expected(runWithout(t, plans[id])); !ok {
-				t.Fatalf("%s: %s", plans[id], why)
+			stored := readStoredPlan(t, plans[id])
+			for p := range stored.atNetworkSeeds(seedsToShow) {
+				if needsExcuse(t, p, id) {
+					t.Logf("it shows with: %s --no-excuse %s", p.command(), id)
+					return
+				}
 			}
-			r := runWithout(t, plans[id], id).Record
-			if r.Outcome != results.Fail {
-				t.Errorf("%s does not need the excuse (%s: %s): remove the excuse, or find another plan", plans[id], r.Outcome, r.Why)
-			}
+			t.Errorf("%s needs the excuse neither at its own network seed nor at 1 to %d: make the circumstance of the excuse last longer "+
+				"or happen more often in it, or remove the excuse if no run needs it", plans[id], seedsToShow)
 		})
 	}
 }
 
-// runWithout runs a plan, or a scenario with seed 1, with some excuses turned off.
-func runWithout(t *testing.T, file string, excuses ...string) *Outcome {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
+// needsExcuse reports whether a plan passes by an excuse, and fails without it. If it breaks a promise with all excuses, the test fails.
+func needsExcuse(t *testing.T, p storedPlan, id string) bool {
+	p.plan.Scenario.NoExcuse = nil
+	excused := p
+	spec.WarnByDefault(&excused.plan.Scenario)
+	o := excused.run(t)
+	if g := o.Record.Grade(); g.Outcome == results.Fail {
+		t.Fatalf("it fails with all excuses: %s\nFix the node, or keep this run in %s as an open fault. To repeat it: %s",
+			results.Attribute(g.Name, g.Why), failingPlansDir, p.command())
 	}
-	var o *Outcome
-	if bytes.Contains(text, []byte("lgos-sim-plan:")) {
-		var plan *PlanFile
-		if plan, err = ReadPlan(file, text); err == nil {
-			plan.Scenario.NoExcuse = excuses
-			o, err = plan.Run(Settings{})
+	if ok, why := Expected(o); !ok {
+		t.Logf("%s: %s", p.command(), why)
+		return false
+	}
+	p.plan.Scenario.NoExcuse = []string{id}
+	return usesExcuse(&o.Record, id) && p.run(t).Record.Outcome == results.Fail
+}
+
+func usesExcuse(r *results.Record, id string) bool {
+	for _, v := range r.Verdicts {
+		for _, property := range v.Properties {
+			if slices.ContainsFunc(property.Excused, func(c results.ExcusedCases) bool { return c.Excuse == id }) {
+				return true
+			}
 		}
-	} else {
-		var s Scenario
-		if s, err = Load(file); err == nil {
-			s.NoExcuse = excuses
-			o, err = Run(s, Settings{Seed: 1})
-		}
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return o
+	return false
 }

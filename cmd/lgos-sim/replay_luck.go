@@ -15,7 +15,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // This file has replay --luck, which tells a fix from other timing.
@@ -26,20 +25,8 @@ func (f *replayFlags) suggestNetworkSeeds(p *printer, arg string) {
 	fmt.Fprintln(p, "        "+withExec(f.enforce.after(f.noExcuse.after("lgos-sim replay "+shell.Path(arg)+" --luck 1..20"))))
 }
 
-// hasRandomNetwork reports whether the network seed decides anything outside the fault windows of a plan.
-func hasRandomNetwork(p *scenarios.PlanFile) bool {
-	n := p.Scenario.Network
-	return n.Jitter > 0 || n.JitterTime > 0 || n.Loss > 0 || n.Duplicate > 0 || n.Reorder > 0
-}
-
-// needsJitter reports whether --luck adds jitter to a plan. The times and thresholds of assertions hold only for the network that
-// they were written for, so with jitter they could fail on a correct node.
-func needsJitter(p *scenarios.PlanFile) bool {
-	return !hasRandomNetwork(p) && len(p.Scenario.Assert) == 0
-}
-
 // dependsOnLuck reports whether --luck is certain to vary the timing of a plan.
-func dependsOnLuck(p *scenarios.PlanFile) bool { return hasRandomNetwork(p) || needsJitter(p) }
+func dependsOnLuck(p *scenarios.PlanFile) bool { return p.HasRandomNetwork() || p.NeedsJitter() }
 
 // runNetworkSeeds runs a plan with each network seed of --luck.
 func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
@@ -76,10 +63,11 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 	defer m.Close()
 	p := printerOf(cmd)
 	p.Writer = m
-	plan := preparedForLuck(p, *t.plan)
+	noteChangesForLuck(p, t.plan)
 	var records []*results.Record
-	for _, plan.Settings.Luck = range seeds {
-		update, end := showRun(m, fmt.Sprint("network seed ", plan.Settings.Luck))
+	for _, seed := range seeds {
+		plan := t.plan.WithNetworkSeed(seed)
+		update, end := showRun(m, fmt.Sprint("network seed ", seed))
 		set.Progress = update
 		o, err := plan.Run(set)
 		end()
@@ -97,7 +85,7 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 			break
 		}
 	}
-	return f.concludeNetworkSeeds(p, records, len(seeds), plan.Generated())
+	return f.concludeNetworkSeeds(p, records, len(seeds), t.plan.Generated())
 }
 
 // removeSavedPlans removes the plans that an earlier replay saved in --out, so that they cannot pass for new failures.
@@ -115,17 +103,14 @@ func (f *replayFlags) removeSavedPlans(inputs []string) error {
 	return errors.Join(errs...)
 }
 
-// preparedForLuck returns a plan in which Settings.Luck decides the timing of the whole run, and says what that took.
-func preparedForLuck(p *printer, plan scenarios.PlanFile) scenarios.PlanFile {
-	if plan.LuckAt.Luck != 0 { // otherwise all runs would share one network seed from that time on
+// noteChangesForLuck says what PlanFile.WithNetworkSeed changes in a plan, beside the seed.
+func noteChangesForLuck(p *printer, plan *scenarios.PlanFile) {
+	if plan.LuckAt.Luck != 0 {
 		p.row("note    ", fmt.Sprintf("each network seed holds for the whole run, in place of the plan's luck-at from %v", plan.LuckAt.From))
-		plan.LuckAt = sim.Perturb{}
 	}
-	if needsJitter(&plan) {
+	if plan.NeedsJitter() {
 		p.row("note    ", "the plan's network has no randomness, so these runs add 20 % jitter")
-		return plan.Jittered()
 	}
-	return plan
 }
 
 // reportNetworkSeed prints the line of one run. If that did not pass, it also says why, and saves its plan in --out.

@@ -1,5 +1,5 @@
 # The backlog of a phone with an uplink of 64 kbit/s reaches the others too late (delivery/timely-delivery).
-# This is slow-plans/phone-among-twelve-neighbours with another luck. About half of all fail.
+# The backlog goes to beacons, and the upkeep of twelve neighbours would take half of the uplink. About half of all network seeds fail.
 lgos-sim-plan: 1
 seed: 2988795834750309
 nodes: 21

@@ -1,121 +1,14 @@
-# A requester that has as many busy workers as it may have starts no further task.
-lgos-sim-plan: 1
-seed: 3962874975424181
-nodes: 10
-device: ""
-scenario:
-  name: generated
-  nodes: 10
-  duration: 30s
-  sample: 7.5s
-  network:
-    kind: regions
-    jitter: 0.24
-    loss: 0.01
-    congestion: true
-    transport: webrtc
-    tab_timeout: 3s
-  spaces:
-    - project
-  groups:
-    - name: owners
-      count: 1
-      all: true
-      role: owner
-      device: laptop
-    - name: people
-      all: true
-      role: member
-      device: phone
-    - name: shared
-      count: 2
-      all: true
-      role: member
-      device: laptop
-    - name: movers
-      count: 1
-      all: true
-      role: member
-      device: laptop
-    - name: validators
-      count: 1
-      all: true
-      role: admin
-      device: laptop
-    - name: beacons
-      count: 1
-      all: true
-      beacon: true
-  node:
-    kernel: 6
-    strategy: gossipsub
-  durable: 1e-12
-  waive:
-    - checker: compute
-      why: shrunk to what makes compute fail
-    - checker: linearizability
-      why: shrunk to what makes compute fail
-    - checker: gone
-      why: shrunk to what makes compute fail
-  durable_why: the plan was shrunk for another failure
-  searchable: true
-  placements:
-    - space: project
-      "on":
-        - beacons
-      beacons: 1
-  charters:
-    - space: project
-      retention: 10m0s
-plan: |
-  calm 30s
-  end 1m56.435s
-  sample 7.5s
-  sample 15s
-  sample 22.5s
-  sample 30s
-  sample 37.5s
-  sample 45s
-  sample 52.5s
-  sample 1m0s
-  sample 1m7.5s
-  sample 1m15s
-  sample 1m22.5s
-  sample 1m30s
-  sample 1m37.5s
-  sample 1m45s
-  sample 1m52.5s
-  script 1 collisions identity=af3fd13aa467ebcedfa7088cad054f6f965a9e73e6859a98f1526df2eb276bed space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c apps="media messenger" users="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 544c76fc96d65a207175fb1634471fdcee5988b86fc1b376de1482583e19abc6 a9f8b57777b05e85781340e327cdc9ec81b8b3d552aeb2a2afa8d1bb65aa0c9f" common=2004336786058678656 together="3.948s 9.555s" times="2.12s 3.948s 4.989s 7.068s 9.555s 11.616s 13.738s 19.806s 21.205s 23.68s 24.137s" release=6 final=1 searchable=yes
-  script 4 collisions identity=35e8e63d3c0c82744126d95ca3e53c09ec6af3664a5bdfa042b02bbcf0abf041 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c apps="media messenger" users="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 544c76fc96d65a207175fb1634471fdcee5988b86fc1b376de1482583e19abc6 a9f8b57777b05e85781340e327cdc9ec81b8b3d552aeb2a2afa8d1bb65aa0c9f" common=2004336786058678656 together="3.948s 9.555s" times="3.413s 3.948s 6.613s 8.652s 9.555s 14.169s 22.237s 23.741s 28.279s 29.983s" release=6 final=1 searchable=yes
-  script 6 collisions identity=12dbf9228757624e571773c748e76033b43b182899a193bd2e526e503bfbfd47 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c apps="media messenger" users="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 544c76fc96d65a207175fb1634471fdcee5988b86fc1b376de1482583e19abc6 a9f8b57777b05e85781340e327cdc9ec81b8b3d552aeb2a2afa8d1bb65aa0c9f" common=2004336786058678656 together="3.948s 9.555s" times="2.383s 3.948s 5.046s 7.084s 7.457s 8.608s 9.141s 9.555s 13.941s 15.512s 18.351s 29.948s" release=6 final=1 searchable=yes
-  script 9 collisions identity=342ca572d0af4014114ee0cbb6ceabe8bb68c3b642438116ba8a33f5b6f9fd28 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c apps="media messenger" users="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 544c76fc96d65a207175fb1634471fdcee5988b86fc1b376de1482583e19abc6 a9f8b57777b05e85781340e327cdc9ec81b8b3d552aeb2a2afa8d1bb65aa0c9f" common=2004336786058678656 together="3.948s 9.555s" times="2.706s 3.948s 7.825s 9.555s 10.818s 15.686s 18.073s 21.663s 23.912s 29.678s" release=6 final=1 searchable=yes
-  script 10 collisions identity=ddca0754bc6c8ff5dd47eec30211b57e0c4fc5208d8e1193cdc41c6d672f5d31 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c apps="media messenger" users="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 544c76fc96d65a207175fb1634471fdcee5988b86fc1b376de1482583e19abc6 a9f8b57777b05e85781340e327cdc9ec81b8b3d552aeb2a2afa8d1bb65aa0c9f" common=2004336786058678656 together="3.948s 9.555s" times="3.088s 3.948s 6.948s 9.555s 11.738s 12.604s 13.717s 19.624s 19.634s 20.424s 26.727s" release=6 final=1 searchable=yes
-  script 5 collisions identity=4bfe311a1515dceaecd62e787c0b5e1d22844f3cc8bd9d449319741054ce6cdb space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c apps="media messenger" users="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 544c76fc96d65a207175fb1634471fdcee5988b86fc1b376de1482583e19abc6 a9f8b57777b05e85781340e327cdc9ec81b8b3d552aeb2a2afa8d1bb65aa0c9f" common=2004336786058678656 together="3.948s 9.555s" times="3.948s 4.175s 9.555s 14.631s 21.095s" release=6 final=1 visitors="af3fd13aa467ebcedfa7088cad054f6f965a9e73e6859a98f1526df2eb276bed 35e8e63d3c0c82744126d95ca3e53c09ec6af3664a5bdfa042b02bbcf0abf041 12dbf9228757624e571773c748e76033b43b182899a193bd2e526e503bfbfd47 342ca572d0af4014114ee0cbb6ceabe8bb68c3b642438116ba8a33f5b6f9fd28 ddca0754bc6c8ff5dd47eec30211b57e0c4fc5208d8e1193cdc41c6d672f5d31" searchable=yes
-  script 8 collisions identity=3c5fd1653464d252c02bef2631ca89ff11e87185c0a23c5f001cc013e508d518 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c apps="media messenger" users="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 544c76fc96d65a207175fb1634471fdcee5988b86fc1b376de1482583e19abc6 a9f8b57777b05e85781340e327cdc9ec81b8b3d552aeb2a2afa8d1bb65aa0c9f" common=2004336786058678656 together="3.948s 9.555s" times="2.45s 3.948s 7.391s 9.555s 10.925s 14.206s 21.949s 27.583s 29.058s" release=6 final=1 visitors="af3fd13aa467ebcedfa7088cad054f6f965a9e73e6859a98f1526df2eb276bed 35e8e63d3c0c82744126d95ca3e53c09ec6af3664a5bdfa042b02bbcf0abf041 12dbf9228757624e571773c748e76033b43b182899a193bd2e526e503bfbfd47 342ca572d0af4014114ee0cbb6ceabe8bb68c3b642438116ba8a33f5b6f9fd28 ddca0754bc6c8ff5dd47eec30211b57e0c4fc5208d8e1193cdc41c6d672f5d31" searchable=yes
-  script 1 turnover identity=af3fd13aa467ebcedfa7088cad054f6f965a9e73e6859a98f1526df2eb276bed space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=owner others="53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b" moving=42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b links="" device=false agents=true tokens=yes times="4.573s 5.683s 7.088s 7.934s 9.396s 9.784s 9.946s 10.439s 10.947s 11.207s 11.272s 13.009s 14.36s 15.948s 16.018s 16.414s 16.711s 17.426s 18.289s 19.681s 20.369s 23.348s 25.014s 25.045s 26.388s 27.853s 28.256s 28.973s 29s 29.55s" final=0.1 leave=final searchable=yes
-  script 4 turnover identity=35e8e63d3c0c82744126d95ca3e53c09ec6af3664a5bdfa042b02bbcf0abf041 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=member others="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b" moving=42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b links="" device=false agents=true tokens=yes times="4.851s 5.487s 6.835s 8.385s 9.574s 9.693s 9.701s 10.033s 10.317s 10.324s 10.625s 13.138s 16.021s 17.781s 17.984s 18.619s 20.842s 21.051s 21.227s 22.436s 23.965s 26.097s 26.778s 26.86s 27.893s 28.86s 29.424s 29.56s" final=0.1 leave=final searchable=yes
-  script 6 turnover identity=12dbf9228757624e571773c748e76033b43b182899a193bd2e526e503bfbfd47 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=member others="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b" moving=42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b links="" device=false agents=true tokens=yes times="2.233s 2.38s 3.061s 5.022s 6.227s 7.586s 8.344s 8.464s 9.942s 12.107s 15.017s 15.213s 15.397s 16.931s 16.937s 18.247s 18.482s 19.373s 19.385s 20.029s 20.398s 21.265s 22.016s 23.069s 23.237s 23.822s 25.194s 26.128s 27.316s 29.324s" final=0.1 leave=final searchable=yes
-  script 9 turnover identity=342ca572d0af4014114ee0cbb6ceabe8bb68c3b642438116ba8a33f5b6f9fd28 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=member others="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1 42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b" moving=42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b links="" device=false agents=true tokens=yes times="2.427s 3.212s 7.101s 7.449s 8.332s 9.278s 10.221s 10.388s 10.511s 12.427s 13.606s 15.008s 15.955s 16.234s 16.869s 17.676s 18.697s 21.266s 21.815s 23.182s 24.971s 25.736s 25.963s 26.517s 27.558s 28.484s 29.178s" final=0.1 leave=final searchable=yes
-  script 10 turnover identity=ddca0754bc6c8ff5dd47eec30211b57e0c4fc5208d8e1193cdc41c6d672f5d31 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=member others="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b" moving=42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b links="" device=false agents=true tokens=yes times="2.01s 4.917s 5.235s 6.303s 6.482s 7.528s 8.141s 9.893s 10.058s 10.853s 11.223s 11.566s 12.132s 12.764s 17.746s 19.364s 21.304s 22.163s 22.84s 23.993s 25.672s 26.991s 27.511s" final=0.1 leave=final searchable=yes
-  script 3 turnover identity=cdec6d0af86b90bb60f548d988271a3097744497d13e191af1802d13a3c96663 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=member others="3063b7332e4a7181b8518bb22892f6c59adbf75bd2000faa276e08400d34641b 53835a17bd380ed336e8ec156c2e7ba3855f1801d8211961f4a1ef4be1a076f8 728d33e536ba377353f604df63211b8442cb63a188fc75ba5c27d6754ea44723 ce5e6547abcdafbd11806ad87d142ada55afb16436a3b74e300edee506ab1ad8 d11d5d90882a025cf0cb71fe8a70310ec933e5ec0c450a87405f9776008e14f1" moving=42280aadc49e9bb6928e10ff3ee5c59e8f29e73080c05f7d7e31d6c1257a039b links="" device=false agents=true tokens=yes times="4.815s 5.06s 5.474s 6.691s 9.902s 9.998s 11.016s 11.742s 12.517s 13.507s 13.692s 13.953s 15.342s 18.572s 18.606s 19.042s 19.696s 19.794s 20.418s 21.919s 26.568s 27.984s 28.025s 28.437s 28.852s 28.974s 29.294s 29.694s" final=0.1 leave=final searchable=yes
-  script 7 tasks identity=2202e0e2ba276f34fa675569cedc7fe4d19550cb1f5b95a40e3abd1bdec92e04 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=worker validator=yes times=2.482s searchable=yes
-  script 4 tasks identity=35e8e63d3c0c82744126d95ca3e53c09ec6af3664a5bdfa042b02bbcf0abf041 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=worker share=30 battery=38 times=1.735s searchable=yes
-  script 4 tasks identity=35e8e63d3c0c82744126d95ca3e53c09ec6af3664a5bdfa042b02bbcf0abf041 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=power times="4.352s 6.973s 10.934s 15.363s 18.037s 19.94s 23.684s 26.478s" searchable=yes
-  script 6 tasks identity=12dbf9228757624e571773c748e76033b43b182899a193bd2e526e503bfbfd47 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=worker share=30 battery=38 times=1.585s searchable=yes
-  script 6 tasks identity=12dbf9228757624e571773c748e76033b43b182899a193bd2e526e503bfbfd47 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=power times="4.589s 8.545s 11.355s 14.096s 17.984s 19.852s 22.218s 25.817s 29.007s" searchable=yes
-  script 9 tasks identity=342ca572d0af4014114ee0cbb6ceabe8bb68c3b642438116ba8a33f5b6f9fd28 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=worker share=30 battery=38 times=2.335s searchable=yes
-  script 9 tasks identity=342ca572d0af4014114ee0cbb6ceabe8bb68c3b642438116ba8a33f5b6f9fd28 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=power times="2.121s 5.679s 9.335s 11.88s 15.246s 17.325s 18.964s 22.793s 25.591s 29.908s" searchable=yes
-  script 10 tasks identity=ddca0754bc6c8ff5dd47eec30211b57e0c4fc5208d8e1193cdc41c6d672f5d31 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=worker share=30 battery=38 times=2.462s searchable=yes
-  script 10 tasks identity=ddca0754bc6c8ff5dd47eec30211b57e0c4fc5208d8e1193cdc41c6d672f5d31 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=power times="3.022s 7.101s 9.119s 13.185s 15.077s 17.979s 21.619s 24.377s 27.206s 29.403s" searchable=yes
-  script 1 tasks identity=af3fd13aa467ebcedfa7088cad054f6f965a9e73e6859a98f1526df2eb276bed space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c role=requester seed=c8714790e4089746 kernels=prefixsum.u32 size=30000 verify=adaptive priorities="0 4 9" deadline=60000 lease=3000 times="7.712s 7.713s 7.714s 7.715s 7.716s 7.717s 7.718s 7.719s 9.532s 9.533s 9.534s 9.535s 9.536s 17.978s 17.979s 17.98s 17.981s 17.982s 17.983s 17.984s 17.985s 21.538s 21.539s 21.54s 21.541s 21.542s 21.543s 21.544s 21.545s 23.688s 23.689s 23.69s 23.691s 23.692s 23.693s 23.694s 23.695s" searchable=yes
-  script 1 chat identity=af3fd13aa467ebcedfa7088cad054f6f965a9e73e6859a98f1526df2eb276bed space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c opens=1 reacts=true watch=no times="8.815s 15.985s 16.457s 21.94s 21.965s 26.917s" rename=0.09 refile=0.09 final=0.5 searchable=yes
-  script 4 chat identity=35e8e63d3c0c82744126d95ca3e53c09ec6af3664a5bdfa042b02bbcf0abf041 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c opens=1 reacts=true watch=no times="3.23s 19.655s 21.63s" rename=0.09 refile=0.09 final=0.5 searchable=yes
-  script 6 chat identity=12dbf9228757624e571773c748e76033b43b182899a193bd2e526e503bfbfd47 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c opens=0 reacts=true watch=no times="5.446s 9.442s 13.714s 14.42s 19.541s" rename=0.09 refile=0.09 final=0.5 searchable=yes
-  script 9 chat identity=342ca572d0af4014114ee0cbb6ceabe8bb68c3b642438116ba8a33f5b6f9fd28 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c opens=0 reacts=true watch=no times="9.029s 15.636s 17.352s 25.525s" rename=0.09 refile=0.09 final=0.5 searchable=yes
-  script 10 chat identity=ddca0754bc6c8ff5dd47eec30211b57e0c4fc5208d8e1193cdc41c6d672f5d31 space=cff67805ee3295c178c8c3b1e1f5bc306461d613a1fa8f012b940dba054c565c opens=0 reacts=true watch=no times="3.447s 6.266s 6.924s 12.022s 14.375s 15.014s 18.685s" rename=0.09 refile=0.09 final=0.5 searchable=yes
-  fault tab-crash 6.35942359s 6.981079955s hosts=1
-  fault tab-crash 6.662895899s 6.948981545s hosts=5
-  fault tab-crash 6.159758561s 6.834792081s hosts=6
-  fault tab-crash 5.857963433s 6.095907223s hosts=10
-  fault partition 5.349s 9.528s from=3 to=1-2,4-10
-  fault full-disk 2.389s 16.543s hosts=2 reclaim=6.957s
+# Ann may have one busy worker. Bob's job of 11 s keeps her at that limit, so her next task fails although Cat is free.
+duration: 25s
+node: {limits: {tasks_busy_workers: 1}}
+groups:
+  - {name: ann, count: 1, role: owner}
+  - {name: bob, count: 1, role: member, device: ../../tasks/devices/device-11s.yaml}
+  - {name: cat, count: 1, role: member, device: laptop}
+steps:
+  - {at: 1s, by: bob, do: consent, with: {on: true}}
+  - {by: bob, do: set_terms}
+  - {at: 5s, by: ann, do: run_task, with: {name: histogram.u32, input: "020000000100000007000000", quorum: 1, lease: 20s}, reply: any}
+  - {at: 7s, by: cat, do: consent, with: {on: true}}
+  - {by: cat, do: set_terms}
+  - {at: 9s, by: ann, do: run_task, with: {name: prefixsum.u32, input: [1, 2, 3], quorum: 1, lease: 1s, deadline: 5s}, reply: any}

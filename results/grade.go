@@ -93,6 +93,9 @@ func (r *Record) Grade() Grade {
 			out = g
 		}
 	}
+	if known := r.KnownSummary(); known != "" && out.Outcome == Pass && r.Outcome == Pass {
+		out.Why += ", apart from " + known
+	}
 	return out
 }
 

@@ -57,10 +57,13 @@ func appendNew(list []string, name string) []string {
 var knownBadge = badge{"known", "! known defect"}
 
 // knownProblem describes the violations that a known defect explains by the first of them.
-func knownProblem(k KnownDefect) problem {
+func knownProblem(r *Record, k KnownDefect) problem {
 	p := occurrence(k.First)
 	p.Badge, p.Name, p.checker = knownBadge, k.First.Property, k.First.Property
 	p.Defect = fmt.Sprintf("%s %s (%s, fixed %s).", k.Build, k.What, k.Defect, k.fixed())
+	if _, alsoFails := r.Failure(p.Name); alsoFails { // explain would show the violation that is not known
+		p.checker = ""
+	}
 	p.Unlisted = k.Count - 1
 	if k.SpaceName != "" {
 		p.Why = "In space " + k.SpaceName + ": " + p.Why

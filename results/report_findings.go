@@ -54,7 +54,7 @@ func problems(r *Record, rows []checkerRow) (list []problem) {
 		}
 	}
 	for _, k := range r.KnownDefects() {
-		list = append(list, knownProblem(k))
+		list = append(list, knownProblem(r, k))
 	}
 	if len(r.losses().overTime.At) == 0 {
 		noteUndatedLoss(list)
@@ -203,7 +203,7 @@ func commands(dir string, found []problem) []command {
 	if slices.ContainsFunc(found, func(p problem) bool { return p.checker != "" && !p.isKnown() }) {
 		list = append(list, debugCommands(dir, "")...)
 	}
-	if i := slices.IndexFunc(found, problem.isKnown); i >= 0 {
+	if i := slices.IndexFunc(found, func(p problem) bool { return p.checker != "" && p.isKnown() }); i >= 0 {
 		list = append(list, explainKnown(dir, found[i]))
 	}
 	if i := slices.IndexFunc(found, func(p problem) bool { return p.Event != "" }); i >= 0 {

@@ -76,6 +76,8 @@ func TestKnownDefectIsInTheHeadline(t *testing.T) {
 	wantTexts(t, page, "2 acknowledged writes were lost (2 by a known defect).")
 	wantNoTexts(t, page, "All 5 checkers passed", "converged", "caught up", "shrink", "expected failure")
 
+	wantTexts(t, r.Grade().Why, ", apart from 2 violations by the known defect") // the viewer's headline
+
 	other := sample()
 	other.Seed = 9
 	batch, _, _ := strings.Cut(report(t, r, other), "<article")
@@ -83,6 +85,9 @@ func TestKnownDefectIsInTheHeadline(t *testing.T) {
 
 	r.Outcome, r.Verdicts[1].Outcome = Fail, Fail
 	wantTexts(t, report(t, r), "found by the policy checker. The checkers also found 2 violations by the known defect")
+
+	r.Verdicts[0].Outcome, r.Verdicts[0].Violations = Fail, []Violation{lostWrite()}
+	wantNoTexts(t, report(t, r), "show how the known defect led to it")
 }
 
 func TestManyKnownDefectsAreCounted(t *testing.T) {

@@ -22,7 +22,11 @@ type slowRow struct {
 // slowest lists the requests that the record names. Records up to v0.6 name none.
 func (v *runView) slowest() (rows []slowRow) {
 	for _, x := range v.Requests.Slowest {
-		command := fmt.Sprintf("lgos-sim view %s --host %d --at %v", folderArgument(v.dir), x.Host, time.Duration(x.At))
+		where := fmt.Sprintf("--request %d", x.Request)
+		if x.Request == 0 {
+			where = fmt.Sprintf("--host %d --at %v", x.Host, time.Duration(x.At))
+		}
+		command := "lgos-sim view " + folderArgument(v.dir) + " " + where
 		rows = append(rows, slowRow{x, requestLabel(x.Measure), command + v.execFlag()})
 	}
 	return rows

@@ -13,11 +13,11 @@ func TestSlowestRequestsAreNamed(t *testing.T) {
 	wantNoTexts(t, report(t, r), "Slowest requests", "Requests over time")
 	r.Requests.Slowest = []SlowRequest{
 		{Measure: "time to settle", Host: 4, Request: 77, Kind: "run_task", At: s(61.5), Cause: "still open"},
-		{Measure: "time to durable", Host: 9, Request: 78, Kind: "<b>", At: s(12.000000001), Took: s(8.5)},
+		{Measure: "time to durable", Host: 9, Kind: "<b>", At: s(12.000000001), Took: s(8.5)},
 	}
-	wantTexts(t, report(t, r), "run_task <small>77<", ">still open<", "lgos-sim view . --host 4 --at 1m1.5s<",
-		"&lt;b&gt; <small>78<", ">8.5 s<", "lgos-sim view . --host 9 --at 12.000000001s<")
-	wantTexts(t, report(t, r, failing()), "lgos-sim view partition-heal-7 --host 4 ")
+	wantTexts(t, report(t, r), "run_task <small>77<", ">still open<", "lgos-sim view . --request 77<",
+		">&lt;b&gt;<", ">8.5 s<", "lgos-sim view . --host 9 --at 12.000000001s<")
+	wantTexts(t, report(t, r, failing()), "lgos-sim view partition-heal-7 --request 77<")
 }
 
 func TestChartsOfThroughputAndQuantiles(t *testing.T) {

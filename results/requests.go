@@ -15,8 +15,8 @@ type Requests struct {
 type SlowRequest struct {
 	Measure string  `json:"measure"`           // its name, as in delays
 	Host    int     `json:"host"`              // to which the request was made
-	Request uint64  `json:"request,omitempty"` // its id; absent if the node began the work itself, or is external
-	Kind    string  `json:"kind,omitempty"`    // what it asked for, such as send_message; absent likewise
+	Request uint64  `json:"request,omitempty"` // its id, which view --request takes; absent if an agent or the node began the work, or the node is external
+	Kind    string  `json:"kind,omitempty"`    // what it asked for, such as send_message, if that is known
 	At      Seconds `json:"at_s"`              // when it was made
 	Took    Seconds `json:"took_s,omitempty"`  // how long it took, if it finished
 	Cause   string  `json:"cause,omitempty"`   // why it did not finish, as in delays; absent if it did

@@ -70,8 +70,12 @@ func seedList(seeds []uint64) string {
 // tally counts the runs by outcome: "17 as expected, 3 excused".
 func tally(records []*results.Record) string {
 	counts := map[string]int{}
+	known := 0
 	for _, r := range records {
 		counts[batchOutcome(r)]++
+		if len(r.KnownDefects()) > 0 {
+			known++
+		}
 	}
 	var parts []string
 	add := func(word, label string) {
@@ -83,6 +87,9 @@ func tally(records []*results.Record) string {
 	add(excusedWord, excusedWord)
 	for _, o := range results.Outcomes()[1:] {
 		add(string(o), string(o))
+	}
+	if known > 0 {
+		return fmt.Sprintf("%s; a known defect caused violations in %d", strings.Join(parts, ", "), known)
 	}
 	return strings.Join(parts, ", ")
 }

@@ -147,9 +147,6 @@ func (p *printer) details(r *results.Record) {
 	if len(r.Expect) > 0 && g.Outcome == results.Pass {
 		text = "as expected: " + r.Why
 	}
-	if g.Outcome == results.Pass {
-		text += exceptKnown(r)
-	}
 	p.row(p.mark(g.Outcome, 8), text)
 }
 

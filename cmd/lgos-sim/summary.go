@@ -205,9 +205,11 @@ func exceptKnown(r *results.Record) string {
 
 // explainKnown prints the command that explains the first violation by a known defect, if the run has one. run is its argument.
 func (p *printer) explainKnown(head string, r *results.Record, run string) {
-	known := r.KnownDefects()
-	if len(known) > 0 {
-		fmt.Fprintln(p, head+withExec("lgos-sim explain "+run+" --checker "+shell.Join([]string{known[0].First.Property})))
+	for _, k := range r.KnownDefects() {
+		if _, alsoFails := r.Failure(k.First.Property); !alsoFails { // or explain would show that failure
+			fmt.Fprintln(p, head+withExec("lgos-sim explain "+run+" --checker "+shell.Join([]string{k.First.Property})))
+			return
+		}
 	}
 }
 

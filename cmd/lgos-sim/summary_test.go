@@ -221,6 +221,9 @@ func TestKnownDefectQualifiesThePass(t *testing.T) {
 	if text := printed(r, false); strings.Contains(text, "reach the same state") || strings.Contains(text, "no durable write is lost") {
 		t.Errorf("a checker's line claims what the defect has violated:\n%s", text)
 	}
+	if got, want := tally([]*results.Record{r, mainJobRecord()}), "2 as expected; a known defect caused violations in 1"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
 	var b strings.Builder
 	(&printer{Writer: &b}).explainKnown("explain ", r, "out")
 	if want := "explain lgos-sim explain out --checker convergence/acknowledged-writes\n"; b.String() != want {

@@ -116,7 +116,11 @@ func compareWork(a, b delays.Work) int {
 }
 
 func slowRequest(measure string, w delays.Work) results.SlowRequest {
-	return results.SlowRequest{Measure: measure, Host: int(w.Host), Request: w.Request, Kind: w.Kind, At: results.Seconds(w.Begin)}
+	x := results.SlowRequest{Measure: measure, Host: int(w.Host), Kind: w.Kind, At: results.Seconds(w.Begin)}
+	if isOfClient := w.Request>>56 == 0; isOfClient { // the id of an agent's request is not unique, and view does not take it
+		x.Request = w.Request
+	}
+	return x
 }
 
 // countFailures counts equal times, at the finest power of ten that gives few enough.

@@ -88,3 +88,11 @@ func TestPeriodsAndSlowestCoverAllRequests(t *testing.T) {
 		t.Errorf("the slowest are %+v", r.Slowest)
 	}
 }
+
+func TestRequestOfAnAgentHasNoID(t *testing.T) {
+	work := delays.Work{Host: 2, Request: 'A'<<56 | 1, Kind: "send_message"}
+	r := Of([]delays.Measure{delays.Of("durability", "time to durable", []delays.Sample{{Work: work}})}, nil)
+	if x := r.Slowest[0]; x.Request != 0 || x.Host != 2 {
+		t.Errorf("got %+v, want only its host and time", x)
+	}
+}

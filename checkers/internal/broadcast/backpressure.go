@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -16,19 +15,10 @@ import (
 // backpressure tracks the send credit of links, and the order in which operations that waited for it are sent (VM-6;
 // I16).
 type backpressure struct {
-	senders       []sender                       // by host
-	waits         [numPriorities][]delays.Sample // of operations that were held back
-	sendHistories []sendHistory                  // by host
-	overtaken     int                            // operations sent after a more urgent one that became ready later
-
-	dueStep sim.Key
-	due     []dueBroadcast // those that a host may forward in dueStep
-}
-
-// dueBroadcast is a broadcast that a host forwards at the end of a step, if other frames have not used up the credit by then.
-type dueBroadcast struct {
-	*broadcast
-	sentTo container.Bitset
+	senders     []sender                       // by host
+	waits       [numPriorities][]delays.Sample // of operations that were held back
+	overtaken   int                            // operations sent after a more urgent one that became ready later
+	outOfCredit []time.Duration                // when any link had used up its credit, ascending
 }
 
 // Priorities of operations, the most urgent first.
@@ -96,33 +86,6 @@ func (p *backpressure) markReady(e *sim.Event, b *broadcast) {
 		s.readyAt = map[*broadcast]time.Duration{b: e.Key.At}
 	default:
 		s.readyAt[b] = e.Key.At
-	}
-}
-
-// markDue records that a host may forward a broadcast in this step.
-func (p *backpressure) markDue(e *sim.Event, b *broadcast) {
-	if p.dueStep != e.Key {
-		p.dueStep, p.due = e.Key, p.due[:0]
-	}
-	p.due = append(p.due, dueBroadcast{broadcast: b})
-	b.blocked = b.blocked || p.senders[e.Host].blocked > 0
-}
-
-// markSent records that a broadcast no longer needs the credit of a link.
-func (p *backpressure) markSent(e *sim.Event, l *outLink, b *broadcast) {
-	for i := range p.due {
-		if p.dueStep == e.Key && p.due[i].broadcast == b {
-			p.due[i].sentTo.Add(int(l.Peer))
-		}
-	}
-}
-
-// blockDue handles a link that has run out of credit, which holds back the step's broadcasts that it has not carried yet.
-func (p *backpressure) blockDue(e *sim.Event, l *outLink) {
-	for _, b := range p.due {
-		if p.dueStep == e.Key && !b.sentTo.Has(int(l.Peer)) {
-			b.blocked = true
-		}
 	}
 }
 

@@ -57,16 +57,14 @@ type broadcast struct {
 
 	reached  container.Bitset
 	pushedTo container.Bitset
-	heldBy   container.Bitset // the hosts that announced it on an eager link, or had no room to
-	hosts    int              // in reached, including the author
-	sent     int              // payloads sent
-	payloads int              // payloads received
-	others   int              // copies received outside broadcast
-	control  int              // control frames received: announcements, requests, grafts, prunes and tree maintenance
-	hops     uint64           // the most that a first delivery took
+	hosts    int    // in reached, including the author
+	sent     int    // payloads sent
+	payloads int    // payloads received
+	others   int    // copies received outside broadcast
+	control  int    // control frames received: announcements, requests, grafts, prunes and tree maintenance
+	hops     uint64 // the most that a first delivery took
 
 	blocked   bool // a host that handled it had a link without credit
-	congested bool // or a slow link that had just been saturated
 	buffered  bool // some host buffered it until its causal parents arrived
 	evicted   bool // some host dropped it from a full causal buffer, and so could not forward it
 	requested bool // some host had to request it
@@ -83,7 +81,6 @@ func NewConservation(history *model.History) *Conservation {
 	}
 	c.props = report.Declare(&c.Builder, declareProperties)
 	c.senders = make([]sender, len(history.Truth.Hosts)+1)
-	c.sendHistories = make([]sendHistory, len(history.Truth.Hosts)+1)
 	for range history.Spaces {
 		c.overlays = append(c.overlays, &overlay{views: map[sim.HostID][]linkEnd{}})
 	}
@@ -145,8 +142,8 @@ func (c *Conservation) Observe(e *sim.Event) {
 			if s := &c.senders[e.Host]; s.blocked > 0 || s.readyAt != nil {
 				c.markReady(e, c.byShortID[[16]byte(n.Op[:])])
 			}
-			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil && b.buffered {
-				c.markDue(e, b)
+			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil && b.buffered { // the host forwards it now
+				c.markActive(e, b)
 			}
 		case step.NoteBuffered:
 			if b := c.byShortID[[16]byte(n.Op[:])]; b != nil {
@@ -247,13 +244,11 @@ func (c *Conservation) markReached(e *sim.Event, b *broadcast, hops uint64) {
 		b.hops = max(b.hops, hops)
 	}
 	c.markReady(e, b)
-	c.markDue(e, b)
 }
 
 func (c *Conservation) markActive(e *sim.Event, b *broadcast) {
 	b.last, b.overlay.lastActivity = e.Key.At, e.Key.At
 	b.blocked = b.blocked || c.senders[e.Host].blocked > 0
-	b.congested = b.congested || c.History.Conns.Stalls.WasSaturated(e.Host, e.Key.At-c.History.Truth.Node.LongestSilence)
 }
 
 // onPacket counts a received frame.
@@ -330,7 +325,6 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 		}
 		c.forEachPayload(f, func(b *broadcast, _ uint64, size int, isReference bool) {
 			b.sent++
-			c.markSent(e, l, b)
 			c.markActive(e, b)
 			if isReference { // the request that carried the operation has decided its place
 				c.Checked++
@@ -342,30 +336,15 @@ func (c *Conservation) onSend(e *sim.Event, out *step.Send) {
 		if g := c.overlayOf(decode.ToKey(space)); g != nil {
 			g.setEager(e, l.Peer, class == graftClass)
 		}
-	case ihaveClass:
-		g := c.overlayOf(decode.ToKey(space))
-		isEager := g != nil && slices.Contains(g.views[e.Host], linkEnd{l.Peer, true})
-		mentions := f.Number(0)
-		if isEager && int(mentions) >= c.History.Truth.Limit(e.Host, e.Life, truth.Announcements) {
-			c.onFullHoldBack(g, e)
-		}
-		for n := mentions; isEager && n > 0 && len(f.Rest) > 0; n-- {
-			if b := c.readShortID(&f); b != nil {
-				b.heldBy.Add(int(e.Host))
-			}
-			f.Number(0)
-		}
 	case iwantClass:
 		for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
 			c.checkRequest(e, c.readShortID(&f))
 			f.Number(0)
 		}
 	}
-	bytes := c.History.Conns.Frames.WireBytes(out)
-	c.senders[e.Host].spend(l, bytes)
-	c.countSent(e, bytes)
+	c.senders[e.Host].spend(l, c.History.Conns.Frames.WireBytes(out))
 	if l.spent >= step.SendCredit {
-		c.blockDue(e, l)
+		c.outOfCredit = append(c.outOfCredit, e.Key.At)
 	}
 }
 

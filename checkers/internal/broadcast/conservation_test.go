@@ -158,11 +158,27 @@ func TestCreditUsedUpInTheStepOfASave(t *testing.T) {
 		s := newStar(t, "flood")
 		s.save("held back")
 		checker := s.Checkers[0].(*Conservation)
-		key := checker.dueStep
-		key.At += c.later
+		key := sim.Key{At: checker.broadcasts[0].began + c.later}
 		checker.Observe(&sim.Event{Key: key, Kind: sim.OnSend, Host: 1, Effect: &step.Send{Conn: 2, Bytes: make([]byte, c.bytes)}})
 		if v := s.Finish()["conservation"]; len(v.Violations) > 0 != c.fails {
 			t.Errorf("%+v: %v: %s", c, v.Outcome, v.Why)
+		}
+	}
+}
+
+// TestOnlyARecentStallSkipsADeviation delays a message between two other hosts, before a broadcast with a duplicate.
+func TestOnlyARecentStallSkipsADeviation(t *testing.T) {
+	for ago, fails := range map[time.Duration]bool{time.Second: false, 2 * time.Minute: true} {
+		s := newStar(t, "flood")
+		s.Truth.Node.LongestWait = 30 * time.Second
+		s.link(2, 3)
+		s.Send(2, 3, []byte{0})
+		s.Now += s.Truth.Net.Latency + time.Second
+		s.Packet(3, 2, 2, []byte{0})
+		s.Now += ago
+		s.gossip(s.reachAll(), 2, 2, 2)
+		if v := s.Finish()["conservation"]; len(v.Violations) > 0 != fails {
+			t.Errorf("%v after a stall: %v: %s", ago, v.Outcome, v.Why)
 		}
 	}
 }

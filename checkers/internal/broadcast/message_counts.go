@@ -1,7 +1,6 @@
 package broadcast
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -17,8 +16,7 @@ const (
 	skipDisturbed  = "fault, loss or overlay change"
 	skipNoTree     = "no spanning tree"
 	skipNoCredit   = "no send credit"
-	skipCongested  = "a slow link was saturated"
-	skipHeldUp     = "a sender's links had just stalled"
+	skipSlow       = "a link had seemed slow"
 	skipEvicted    = "evicted from a causal buffer"
 	skipNotAlone   = "concurrent broadcast or tree repair"
 )
@@ -34,8 +32,9 @@ func (c *Conservation) Verdict(end sim.End) sim.Verdict {
 				skip(reason, p.floodCost)
 				continue
 			}
-			exact++
-			c.checkFlood(b)
+			if c.checkFlood(b) {
+				exact++
+			}
 		case "plumtree":
 			if reason != "" {
 				skip(reason, p.treeForwarding, p.treeCost, p.treeConnected, p.treeAcyclic)
@@ -89,48 +88,25 @@ func (c *Conservation) whyUnpredictable(b *broadcast, end time.Duration) string 
 		return skipDisturbed
 	case !b.tree.spans:
 		return skipNoTree
-	case b.blocked:
+	case b.blocked || anyWithin(c.outOfCredit, b.began, b.last):
 		return skipNoCredit
-	case b.congested:
-		return skipCongested
 	case b.evicted:
 		return skipEvicted
 	}
 	return ""
 }
 
-// followsStalls reports whether a host that held a broadcast back had reason to take a link for a slow one. A node that is cut off
-// announces nothing, so the author always counts as such a host. So does one whose links stalled during the broadcast, since it may
-// have had no room for the announcement.
-func (c *Conservation) followsStalls(b *broadcast) bool {
+// skipIfSlow counts a broadcast that has deviated as skipped, if any link of the run had seemed slow for as long as a node remembers.
+// Nodes then announce what they would push. The condition is coarse on purpose: a finer one would have to copy their flow control.
+func (c *Conservation) skipIfSlow(b *broadcast, properties ...*report.Property) bool {
+	since := b.began - 2*c.History.Truth.Node.LongestWait
 	for i := range c.History.Truth.Hosts {
-		h := sim.HostID(i + 1)
-		since := b.began
-		if h == b.op.Host || b.heldBy.Has(int(h)) {
-			since -= c.History.Truth.Node.LongestSilence
-		}
-		if stalls := c.History.Conns.Stalls; b.heldBy.Has(int(h)) && (stalls.HasDistantPeer(h) || stalls.HadLaggingPeer(h, b.began, b.last)) {
-			return true
-		}
-		if b.reached.Has(int(h)) && c.History.Conns.Stalls.SeemedSlow(h, since, b.last) {
+		if c.History.Conns.Stalls.SeemedSlow(sim.HostID(i+1), since, b.last) {
+			skip(skipSlow, properties...)
 			return true
 		}
 	}
 	return false
-}
-
-// onFullHoldBack handles a full batch of announcements on an eager link. Its sender may have held back other broadcasts too, as far back
-// as a batch can wait.
-func (c *Conservation) onFullHoldBack(g *overlay, e *sim.Event) {
-	since := e.Key.At - c.History.Truth.Broadcast.Batch - c.History.Truth.Node.LongestSilence
-	for _, b := range slices.Backward(c.broadcasts) {
-		if b.began < since {
-			break
-		}
-		if b.overlay == g && b.reached.Has(int(e.Host)) {
-			b.heldBy.Add(int(e.Host))
-		}
-	}
 }
 
 // undisturbed reports whether the overlay and the network were undisturbed from the start of a broadcast until a time.
@@ -149,21 +125,17 @@ func (b *broadcast) countViolation(payloads int) report.Violation {
 	return b.violation().Want(format, b.alive, payloads).Got(format, b.hosts, b.payloads)
 }
 
-// checkFlood checks that a flood reaches all n hosts with sum(degree) - (n-1) payloads.
-func (c *Conservation) checkFlood(b *broadcast) {
+// checkFlood checks that a flood reaches all n hosts with at most sum(degree) - (n-1) payloads. It reports whether
+// the count had to be exact.
+func (c *Conservation) checkFlood(b *broadcast) bool {
 	want := 2*b.tree.links - (b.alive - 1)
-	if b.buffered && b.payloads < want && b.hosts == b.alive {
-		c.props.floodCost.Skip("it waited in a buffer, where a host may have got it from several peers")
-		return
-	}
-	if b.payloads < want && b.hosts == b.alive && c.mayHaveWaited(b) {
-		c.props.floodCost.Skip("it waited for a sender's window, until a peer's own copy had arrived")
-		return
+	if b.payloads < want && b.hosts == b.alive { // a copy that waits is dropped when the peer's own arrives
+		c.props.floodCost.Check()
+		return false
 	}
 	deviates := b.payloads != want || b.hosts != b.alive
-	if deviates && c.followsStalls(b) {
-		c.props.floodCost.Skip(skipHeldUp)
-		return
+	if deviates && c.skipIfSlow(b, c.props.floodCost) {
+		return false
 	}
 	c.props.floodCost.Check()
 	if deviates {
@@ -171,6 +143,7 @@ func (c *Conservation) checkFlood(b *broadcast) {
 			"the flood of operation %s from host %d did not match an overlay whose degrees sum to %d",
 			b.op, b.op.Host, 2*b.tree.links)
 	}
+	return true
 }
 
 // checkTreeCost checks that a broadcast which starts on a spanning tree reaches all n hosts with n-1 payloads. It
@@ -187,8 +160,7 @@ func (c *Conservation) checkTreeCost(b *broadcast) bool {
 		return false
 	}
 	deviates := b.payloads != b.alive-1 || b.hosts != b.alive
-	if (b.stalled || deviates) && c.followsStalls(b) {
-		skip(skipHeldUp, forwarding, cost)
+	if (b.stalled || deviates) && c.skipIfSlow(b, forwarding, cost) {
 		return false
 	}
 	forwarding.Check()
@@ -222,16 +194,15 @@ func (c *Conservation) checkPruning(b *broadcast) bool {
 		return false
 	}
 	left := b.next.tree
+	hasCycle := left.links != b.alive-1
+	if (!left.spans || hasCycle) && c.skipIfSlow(b, connected, acyclic) {
+		return false
+	}
 	connected.Check()
 	if !left.spans {
 		connected.Fail(b.violation(),
 			"operation %s from host %d was broadcast alone, and left the tree disconnected or a link eager at only one end",
 			b.op, b.op.Host)
-		return true
-	}
-	hasCycle := left.links != b.alive-1
-	if hasCycle && b.heldBy.Count() >= 2 && c.followsStalls(b) { // no duplicate crosses a link on which both ends only announce
-		acyclic.Skip(skipHeldUp)
 		return true
 	}
 	acyclic.Check()

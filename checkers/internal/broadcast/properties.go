@@ -11,7 +11,7 @@ type properties struct {
 func declareProperties(t *report.Table) properties {
 	return properties{
 		floodCost: t.Conformance("flood-cost",
-			"An undisturbed flood reaches all n hosts with exactly the sum of their degrees minus n-1 payloads."),
+			"An undisturbed flood reaches all n hosts with no more than the sum of their degrees minus n-1 payloads."),
 		treeForwarding: t.Conformance("tree-forwarding",
 			"An undisturbed Plumtree broadcast is forwarded along the whole spanning tree, so no host has to request it."),
 		treeCost: t.Conformance("tree-cost",

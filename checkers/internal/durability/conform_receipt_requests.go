@@ -46,9 +46,7 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 				d.askablePeers++
 				d.props.receiptRequests.Check()
 				continue
-			case until <= d.History.Conns.Stalls.Clock(author, peer, until).Deadline(since, round):
-				excuse = d.props.excuses.stalled
-			case d.wasInSlowBacklog(p, since, until):
+			case d.History.Conns.Stalls.SeemedSlow(author, since, until): // it then sends its writes in order, to few neighbours
 				excuse = d.props.excuses.stalled
 			case until <= d.repeatDue(p, peer):
 				excuse = d.props.excuses.queued
@@ -61,21 +59,6 @@ func (d *Checker) checkReceiptRequestsFor(author sim.HostID, awaiting []*tracked
 				author, p.op, p.saved, peer, since, until)
 		}
 	}
-}
-
-// wasInSlowBacklog reports whether a write was one of many that waited while their author's links seemed slow. The author then sends
-// them in order, to few neighbours.
-func (d *Checker) wasInSlowBacklog(p *trackedOp, since, until time.Duration) bool {
-	const backlog = 8
-	author, waiting := p.op.Host, 0
-	for _, x := range d.authored {
-		wasSaved := x.saved > 0 && x.saved < until
-		wasUndurable := x.at < 0 || x.at > since
-		if x.op.Host == author && wasSaved && wasUndurable {
-			waiting++
-		}
-	}
-	return waiting >= backlog && d.History.Conns.Stalls.SeemedSlow(author, since, until)
 }
 
 // repeatDue returns when a repeated request must reach a neighbour whose last one may be queued: with the first retry after

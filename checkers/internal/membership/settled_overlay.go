@@ -125,7 +125,7 @@ func (o *Overlay) checkPassiveViewSizes(at time.Duration, space decode.Key, host
 // slot. Passive views may lack a quarter; passive is the sum of their sizes.
 func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []sim.HostID, passive int) {
 	views := &o.truth.Views
-	active, slots, spared, withViews := 0, 0, 0, 0
+	active, slots, withViews := 0, 0, 0
 	for _, h := range hosts {
 		if !o.hosts[h].hasViews {
 			continue
@@ -134,11 +134,7 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 		active, withViews = active+n, withViews+1
 		links, _ := o.truth.LimitRange(h, truth.TabLinks)
 		_, side := o.truth.LimitRange(h, truth.SideLinks)
-		own := min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
-		slots += own
-		if o.maySpare(h, at) {
-			spared += 2 * (own - min(n, own)) // its missing neighbours may lack a replacement for it
-		}
+		slots += min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
 	}
 	if withViews == 0 {
 		return
@@ -153,8 +149,8 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 	switch p, least := o.props.activeViewsFill, slots-withViews; {
 	case active >= least:
 		p.Check()
-	case active >= least-spared:
-		p.Skip(skipSparing)
+	case o.hasSlowLinks:
+		p.Skip(skipSlowLinks)
 	case truth.LacksRelay(&o.truth.Signals):
 		p.Skip("no relay")
 	default:
@@ -178,22 +174,8 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 	}
 }
 
-const skipSparing = "a saturated link keeps few neighbours"
-
-// maySpare reports whether a host may keep few neighbours, or has not had the time to replace them, because its link was saturated.
-func (o *Overlay) maySpare(h sim.HostID, at time.Duration) bool {
-	const evidenceAndPause = 2 // each lasts for at most the longest wait
-	return o.conns.Stalls.WasSaturated(h, at-evidenceAndPause*o.truth.Node.LongestWait-o.repairTime())
-}
-
-func (o *Overlay) anyMaySpare(at time.Duration) bool {
-	for i := range o.truth.Hosts {
-		if o.maySpare(sim.HostID(i+1), at) {
-			return true
-		}
-	}
-	return false
-}
+// A host whose link is saturated keeps few neighbours, and the others swap theirs when it stops.
+const skipSlowLinks = "the run has slow links"
 
 // checkStability checks that settled views stay much as they are among honest hosts: since the last sample, they have
 // not each lost a neighbour in every cycle.
@@ -207,8 +189,8 @@ func (o *Overlay) checkStability(at time.Duration, views int) {
 		p.Skip(skipUnsettled)
 	case !o.truth.AllWorkDuring(truth.Gossip, since, at):
 		p.Skip(skipFault)
-	case o.removals > limit() && o.anyMaySpare(since): // the others swap neighbours with it once it stops
-		p.Skip(skipSparing)
+	case o.removals > limit() && o.hasSlowLinks:
+		p.Skip(skipSlowLinks)
 	default:
 		p.Check()
 		if o.removals > limit() {

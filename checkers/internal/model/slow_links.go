@@ -71,13 +71,8 @@ func (l *slowLink) wasSaturated(from, to time.Duration) bool {
 	return false
 }
 
-// WasSaturated reports whether a host's slow link has been saturated at or after a time. A node sees only round trips, so it cannot
+// WasSaturatedDuring reports whether a host's slow link was saturated in a period. A node sees only round trips, so it cannot
 // tell in which direction.
-func (s *Stalls) WasSaturated(h sim.HostID, since time.Duration) bool {
-	return s.WasSaturatedDuring(h, since, truth.Forever)
-}
-
-// WasSaturatedDuring is WasSaturated for a period that has an end.
 func (s *Stalls) WasSaturatedDuring(h sim.HostID, from, to time.Duration) bool {
 	return s.uplinks[h].wasSaturated(from, to) || s.downlinks[h].wasSaturated(from, to)
 }
@@ -100,32 +95,11 @@ func (s *Stalls) HasDistantPeer(h sim.HostID) bool {
 	return slices.ContainsFunc(s.Peers(h), func(peer sim.HostID) bool { return s.truth.Net.Latency-s.marginOf(h, peer) > distant })
 }
 
-// noteDrops records that a host has begun to drop requests for receipts, at a limit that the scenario has lowered. Its note comes
-// only once, so any later request may go unanswered too.
-func (s *Stalls) noteDrops(e *sim.Event, n *step.Note) {
-	if _, known := s.dropsFrom[e.Host]; !known && n.Kind == step.NoteLimit && n.Text == "replica.debts" {
-		s.dropsFrom[e.Host] = e.Key.At
-	}
-}
-
-// SeemedSlow reports whether a host's links stalled in a period as a slow link does: one of them for long, or several. A node sees
-// only late answers, so it cannot tell retransmissions, a throttled peer or one that drops its requests from a queue.
+// SeemedSlow reports whether a host may have taken a link for a slow one in a period. A node sees only late answers, so it cannot
+// tell retransmissions, a distant peer, a throttled one or one that drops its requests from a queue.
 func (s *Stalls) SeemedSlow(h sim.HostID, from, to time.Duration) bool {
-	const longStall = 500 * time.Millisecond
-	stalledLinks := 0
-	for _, peer := range s.Peers(h) {
-		if since, drops := s.dropsFrom[peer]; drops && since <= to {
-			return true
-		}
-		longest := s.longestStall(h, peer, from, to)
-		if longest > 0 {
-			stalledLinks++
-		}
-		if longest >= longStall || stalledLinks > 1 {
-			return true
-		}
-	}
-	return false
+	stalled := func(peer sim.HostID) bool { return s.longestStall(h, peer, from, to) > 0 }
+	return s.dropsFrom <= to || s.HasDistantPeer(h) || slices.ContainsFunc(s.Peers(h), stalled)
 }
 
 // HadLaggingPeer reports whether a peer of a host has been so late that the host may still act on that. A node remembers it for

@@ -24,7 +24,7 @@ type Stalls struct {
 	flows     []map[sim.HostID]*flow // by host, then by peer
 	uplinks   []slowLink             // by host
 	downlinks []slowLink
-	dropsFrom map[sim.HostID]time.Duration // when a host first dropped a request for a receipt
+	dropsFrom time.Duration // when any host first dropped a request for a receipt; it notes only the first
 	last      eventKey
 	sent      uint64 // reliable messages between honest hosts
 }
@@ -63,7 +63,7 @@ func fingerprintOf(e *sim.Event, message []byte) fingerprint {
 
 func newStalls(t *truth.Truth, conns *Connections) *Stalls {
 	s := &Stalls{truth: truth.Index{Truth: t}, crossing: t.Net.Latency + t.Node.StepCPU, conns: conns}
-	s.dropsFrom = map[sim.HostID]time.Duration{}
+	s.dropsFrom = truth.Forever
 	s.uplinks = make([]slowLink, len(t.Hosts)+1)
 	s.downlinks = make([]slowLink, len(t.Hosts)+1)
 	for range len(t.Hosts) + 1 {
@@ -74,8 +74,8 @@ func newStalls(t *truth.Truth, conns *Connections) *Stalls {
 
 // Observe records an event, unless another checker has already passed it. It must see fragments as they are sent.
 func (s *Stalls) Observe(e *sim.Event) {
-	if e.Kind == sim.OnNote {
-		s.noteDrops(e, e.Effect.(*step.Note))
+	if n, isNote := e.Effect.(*step.Note); isNote && n.Kind == step.NoteLimit && n.Text == "replica.debts" {
+		s.dropsFrom = min(s.dropsFrom, e.Key.At)
 	}
 	if e.Kind&StallEvents == 0 || s.last == keyOf(e) {
 		return

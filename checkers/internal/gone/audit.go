@@ -186,8 +186,6 @@ func (a *audit) decide(t *text) (isDeleted bool, skip string) {
 		return isDeleted, skip
 	case t.mark == "":
 		return true, skipNoMark
-	case a.isInOtherSpace(t.mark):
-		return true, skipCopied
 	}
 	var derived []*model.Operation
 	for _, o := range t.carriers {
@@ -377,9 +375,14 @@ func (a *audit) isDue(t *text, b boot, at time.Duration) bool {
 	return hasErasure && slices.Contains(a.members, b.host) && a.caughtUpAt(b, t.due) <= at
 }
 
-// check reports the late sightings of a text.
+// check reports the late sightings of a text. If another space has it too, only this space's operations, graph and views count.
 func (a *audit) check(t *text) {
-	late := slices.DeleteFunc(slices.Clone(a.sightingsOf(t.mark).all), func(s *sighting) bool { return !a.isDue(t, s.boot, s.at) })
+	var space decode.Key
+	if a.isInOtherSpace(t.mark) {
+		space = a.space.ID
+	}
+	isIrrelevant := func(s *sighting) bool { return s.space != space || !a.isDue(t, s.boot, s.at) }
+	late := slices.DeleteFunc(slices.Clone(a.sightingsOf(t.mark).all), isIrrelevant)
 	if len(late) > 0 && t.excuse == nil {
 		t.excuse = a.excuse()
 	}

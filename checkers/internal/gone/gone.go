@@ -118,7 +118,7 @@ func (c *Checker) Observe(e *sim.Event) {
 		c.onReply(e, e.Effect.(*step.Reply))
 	case sim.OnSend:
 		if c.watches(e.Host, e.Key.At) {
-			c.note(boot{e.Host, e.Life}, e.Key.At, c.props.notSent, "a frame", c.search.InFrame(e.Effect.(*step.Send).Bytes))
+			c.note(source{boot: boot{e.Host, e.Life}, property: c.props.notSent}, e.Key.At, "a frame", c.search.InFrame(e.Effect.(*step.Send).Bytes))
 		}
 	}
 }
@@ -197,7 +197,8 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 		return
 	}
 	isEcho := func(f holdings.Find) bool { return hasMark(c.search.InBytes(r.Body), f.Mark) }
-	c.note(boot{e.Host, e.Life}, e.Key.At, c.props.notShown, r.Kind, slices.DeleteFunc(c.search.InBytes(reply.Body), isEcho))
+	shown := source{boot: boot{e.Host, e.Life}, property: c.props.notShown}
+	c.note(shown, e.Key.At, r.Kind, slices.DeleteFunc(c.search.InBytes(reply.Body), isEcho))
 }
 
 func hasMark(finds []holdings.Find, m holdings.Mark) bool {

@@ -1,11 +1,13 @@
 package gone
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps/all"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -77,5 +79,37 @@ func TestOnlyTheReferenceInvalidatesADeletion(t *testing.T) {
 			}
 			t.Fatal("no result for gone/not-stored")
 		})
+	}
+}
+
+// TestTextThatAnotherSpaceAlsoHas deletes a text that its author has also written elsewhere. The hosts must erase this space's copy.
+func TestTextThatAnotherSpaceAlsoHas(t *testing.T) {
+	const text = "the code is #QWERTYUIOP"
+	for _, isErased := range []bool{false, true} {
+		s := newFixture(t)
+		channel := write(s, fields{"do": "create_channel", "name": "plaza"}, "")
+		message := write(s, fields{"do": "send_message", "channel": append(channel.ID[:], 0), "text": text}, text)
+		write(s, fields{"do": "delete_message", "message": append(message.ID[:], 0)}, "")
+
+		otherSpace, genesis := optest.NewSigner("mia").GenesisWith("another village", nil, nil)
+		other := optest.NewSigner("mia").Write(otherSpace, "send_message", nil, []any{[]any{0, "Message"}, []any{3, 0, "text", text}}, genesis)
+		s.Requests++
+		body := decode.Encode(fields{"do": "send_message", "space": otherSpace[:], "text": text})
+		s.Event(mia, sim.OnRequest, &step.Request{ID: s.Requests, Body: body}, nil)
+		s.Sign(mia, s.Requests, other)
+
+		s.Now = time.Hour
+		pushed := []*optest.Op{message, other}
+		if isErased {
+			pushed = pushed[1:]
+		}
+		for _, o := range pushed {
+			s.Send(mia, 1, checktest.FrameWriter{Version: 2}.Push(s.Space, 0, o))
+		}
+		results := s.Finish()["gone"].Properties
+		p := results[slices.IndexFunc(results, func(p sim.PropertyResult) bool { return p.ID == "gone/not-sent" })]
+		if isViolated := p.Violated > 0; isViolated == isErased {
+			t.Errorf("the host sends only the other space's operation: %v; got %+v", isErased, p)
+		}
 	}
 }

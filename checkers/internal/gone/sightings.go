@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/holdings"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
@@ -22,11 +23,10 @@ type boot struct {
 
 // sighting is the last time in a boot at which a host showed, stored or sent a mark.
 type sighting struct {
-	boot
+	source
 	holdings.Find
-	property *report.Property
-	at       time.Duration
-	where    string
+	at    time.Duration
+	where string
 }
 
 // sightings holds those of one mark.
@@ -39,6 +39,7 @@ type sightings struct {
 type source struct {
 	boot
 	property *report.Property
+	space    decode.Key // only the finds that are known to be of this space; zero for all finds
 }
 
 func (c *Checker) sightingsOf(m holdings.Mark) *sightings {
@@ -50,16 +51,21 @@ func (c *Checker) sightingsOf(m holdings.Mark) *sightings {
 	return known
 }
 
-func (c *Checker) note(b boot, at time.Duration, p *report.Property, where string, finds []holdings.Find) {
+// note records finds, and also under the space of their operation or, if they have none, under that of the source.
+func (c *Checker) note(from source, at time.Duration, where string, finds []holdings.Find) {
 	for _, f := range finds {
-		known := c.sightingsOf(f.Mark)
-		last := known.bySource[source{b, p}]
-		if last == nil {
-			last = new(sighting)
-			known.bySource[source{b, p}] = last
-			known.all = append(known.all, last)
+		known, own := c.sightingsOf(f.Mark), from.space
+		if f.Op != nil {
+			own = decode.ToKey(f.Op.Header.Space)
 		}
-		*last = sighting{b, f, p, at, where}
+		for _, space := range [...]decode.Key{{}, own} {
+			key := source{from.boot, from.property, space}
+			if known.bySource[key] == nil {
+				known.bySource[key] = new(sighting)
+				known.all = append(known.all, known.bySource[key])
+			}
+			*known.bySource[key] = sighting{key, f, at, where}
+		}
 	}
 }
 
@@ -86,7 +92,7 @@ func (c *Checker) searchDisks(at time.Duration, v sim.View) {
 		c.records[h] = c.searchDisk(v.Disk(h), before[h])
 		for _, r := range c.records[h] {
 			if len(r.finds) > 0 {
-				c.note(boot{h, v.Life(h)}, at, c.props.notStored, "the record "+r.key[:min(len(r.key), 40)], r.finds)
+				c.note(source{boot: boot{h, v.Life(h)}, property: c.props.notStored}, at, "the record "+r.key[:min(len(r.key), 40)], r.finds)
 			}
 		}
 	}
@@ -123,22 +129,23 @@ func (a *audit) probe(texts []*text) {
 	queries := queriesFor(texts)
 	for i, h := range a.replicas {
 		b, v := boot{h, a.end.View.Life(h)}, a.end.View
+		stored, shown := source{b, a.props.notStored, a.space.ID}, source{b, a.props.notShown, a.space.ID}
 		for _, t := range texts {
 			for _, o := range t.carriers {
 				answer := v.Inspect(h, model.InspectQuery(step.InspectOp, o.ID))
-				a.note(b, a.end.At, a.props.notStored, "its journal in memory", a.search.InOp(answer[min(1, len(answer)):]))
+				a.note(stored, a.end.At, "its journal in memory", a.search.InOp(answer[min(1, len(answer)):]))
 			}
 		}
 		if i >= maxProbedHosts {
 			continue
 		}
 		state, _ := model.InspectSpace(v, h, step.InspectState, a.space.ID)
-		a.note(b, a.end.At, a.props.notStored, "its graph", a.search.InBytes(state))
+		a.note(stored, a.end.At, "its graph", a.search.InBytes(state))
 		for _, q := range queries {
 			fields := q.Fields(0)
 			fields["space"] = a.space.ID[:]
 			view := v.Inspect(h, fmt.Sprintf("%s %x%x", step.InspectView, a.space.ID[:], []byte(apps.EncodeView(fields))))
-			a.note(b, a.end.At, a.props.notShown, q.Do, a.search.InBytes(view))
+			a.note(shown, a.end.At, q.Do, a.search.InBytes(view))
 		}
 	}
 }

@@ -18,7 +18,7 @@ import (
 // An excuse without a file of its own has a line in the folder's shared.txt, with its id and a path under testdata.
 const excusePlansDir = "testdata/excuses"
 
-var checkersWithExcusePlans = []string{"compute", "convergence", "policy"}
+var checkersWithExcusePlans = []string{"compute", "convergence", "delivery", "policy"}
 
 // excusePlans returns the file that needs each excuse.
 func excusePlans(t *testing.T) map[string]string {

@@ -18,23 +18,16 @@ import (
 type catchUpTracker struct {
 	unanswered map[hostSpace][]sentSummary
 	askedAt    map[askedPeer]time.Duration // of the last summary
-	streaks    map[hostSpace]streak
-	repeated   int // summaries to a neighbour that had left the previous one unanswered
+	streaks    map[hostSpace]truth.Pause   // the last run of summaries without a break of three timeouts
+	repeated   int                         // summaries to a neighbour that had left the previous one unanswered
 }
 
 func newCatchUpTracker() catchUpTracker {
 	return catchUpTracker{
 		unanswered: map[hostSpace][]sentSummary{},
 		askedAt:    map[askedPeer]time.Duration{},
-		streaks:    map[hostSpace]streak{},
+		streaks:    map[hostSpace]truth.Pause{},
 	}
-}
-
-// streak is a run of summaries to the same neighbour.
-type streak struct {
-	peer        sim.HostID
-	since, last time.Duration
-	prolonged   sim.HostID // the last neighbour whose streak was long; it may go on between summaries to others
 }
 
 // hostSpace is one host's replica of a space.
@@ -90,7 +83,7 @@ func (t *catchUpTracker) forget(h sim.HostID) {
 }
 
 // checkCatchUpPeer checks the choice of the neighbour to which a host sends a summary. The host must await one response
-// at a time, unless one neighbour has been asked for ten timeouts, and must avoid a silent neighbour. The bounds allow
+// at a time, unless it has been catching up for ten timeouts, and must avoid a silent neighbour. The bounds allow
 // for a clock that is off by a tenth.
 func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
 	c, now, timeout := &d.conns.hosts[e.Host], e.Key.At, d.History.Truth.Node.CatchUp
@@ -101,32 +94,20 @@ func (d *Checker) checkCatchUpPeer(e *sim.Event, out *step.Send) {
 	_, space := decode.OpenFrame(out.Bytes)
 	k := hostSpace{e.Host, space}
 	d.catchUps.askedAt[askedPeer{k, peer}] = now
-	s := d.catchUps.streaks[k]
-	longStreak := now >= s.since+9*timeout
-	if longStreak {
-		s.prolonged = s.peer
+	streak := d.catchUps.streaks[k]
+	if now > streak.End+3*timeout {
+		streak.Begin = now
 	}
-	switch {
-	case now > s.last+3*timeout:
-		s = streak{peer: peer, since: now}
-	case s.peer != peer:
-		s.peer, s.since = peer, now
-	}
-	s.last = now
-	d.catchUps.streaks[k] = s
+	streak.End = now
+	d.catchUps.streaks[k] = streak
 
 	open := d.catchUps.unanswered[k]
-	awaited := slices.IndexFunc(open, func(s sentSummary) bool { return s.peer != peer && now < s.at+timeout*9/10 })
-	switch p := d.props.singleCatchUp; {
-	case awaited < 0:
-		p.Check()
-	case longStreak || open[awaited].peer == s.prolonged:
-		p.Skip("long catch-up from one peer")
-	default:
-		first := open[awaited]
-		p.Check()
-		p.Fail(report.On(e, e.Host, peer, first.peer).Want("a wait of %v", timeout).Got("%v", now-first.at),
-			"host %d sent a summary to host %d while its summary to host %d was unanswered", e.Host, peer, first.peer)
+	if i := slices.IndexFunc(open, func(s sentSummary) bool { return s.peer != peer && now < s.at+timeout*9/10 }); i < 0 {
+		d.props.singleCatchUp.Check()
+	} else {
+		v := report.On(e, e.Host, peer, open[i].peer).Want("a wait of %v", timeout).Got("%v", now-open[i].at)
+		d.props.singleCatchUp.FailUnless(d.props.excuses.catchingUp.If(now >= streak.Begin+9*timeout), v,
+			"host %d sent a summary to host %d while its summary to host %d was unanswered", e.Host, peer, open[i].peer)
 	}
 
 	previous := slices.IndexFunc(open, func(s sentSummary) bool { return s.peer == peer })

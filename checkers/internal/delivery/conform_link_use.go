@@ -25,10 +25,6 @@ func (d *Checker) checkLinksUsed(end sim.End) {
 				p.Skip(skipHostDown)
 				continue
 			}
-			if d.staysDisturbed(from, to) {
-				p.Skip(truth.SkipOutsideCore)
-				continue
-			}
 			sender := &d.conns.hosts[from]
 			if since = max(since, sender.stableSince(to, calm)); since == truth.Forever {
 				continue // not a link at both ends
@@ -40,22 +36,15 @@ func (d *Checker) checkLinksUsed(end sim.End) {
 				continue
 			}
 			d.conns.linksChecked++
-			p.Check()
-			if receiver.packetsFrom(from) == 0 {
-				p.Fail(report.At(end.At, from, to).Want("heads every %v", cycle).Got("nothing for %v", end.At-since),
-					"host %d sent nothing to host %d, one of its %d links, after %v", from, to, links, since)
+			if receiver.packetsFrom(from) > 0 {
+				p.Check()
+				continue
 			}
+			excuse := d.props.excuses.outsideCore.If(!d.History.Truth.InCore(from) || !d.History.Truth.InCore(to))
+			p.FailUnless(excuse, report.At(end.At, from, to).Want("heads every %v", cycle).Got("nothing for %v", end.At-since),
+				"host %d sent nothing to host %d, one of its %d links, after %v", from, to, links, since)
 		}
 	}
-}
-
-// staysDisturbed reports whether a host is retired, or a lasting fault affects either host or their path.
-func (d *Checker) staysDisturbed(from, to sim.HostID) bool {
-	t := d.History.Truth
-	if t.InCore(from) && t.InCore(to) {
-		return false
-	}
-	return t.IsRetired(from) || t.IsRetired(to) || !t.PathWorks(from, to, truth.Gossip, t.Calm+1, truth.Forever)
 }
 
 // mustUseLink reports whether the property covers the link from one host to another.

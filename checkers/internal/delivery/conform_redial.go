@@ -53,9 +53,9 @@ func (d *Checker) expectRedial(e *sim.Event, c *connSet, ended *endpoint) {
 	}
 }
 
-// checkRedial checks that no dial is overdue when a host's obligation to dial ends. The excuse says why it ends, and is
+// checkRedial checks that no dial is overdue when a host's obligation to dial ends. The reason says why it ends, and is
 // empty if the host dials now. A running step and queued inputs may delay the dial, so the host gets a grace period.
-func (d *Checker) checkRedial(h sim.HostID, at time.Duration, excuse string) {
+func (d *Checker) checkRedial(h sim.HostID, at time.Duration, reason string) {
 	c, p := &d.conns.hosts[h], d.props.redial
 	if c.dialDue <= 0 {
 		return
@@ -67,15 +67,13 @@ func (d *Checker) checkRedial(h sim.HostID, at time.Duration, excuse string) {
 	switch late := at > c.dialDue+grace; {
 	case !c.roundsKnown:
 		p.Skip(skipRoundsUnknown)
-	case !late && excuse != "":
-		p.Skip(excuse)
+	case !late && reason != "":
+		p.Skip(reason)
 	case !late:
 		p.Check()
-	case at <= d.History.Truth.Clock(h, truth.Timers).Deadline(c.dialDue, grace):
-		p.Skip(truth.SkipPaused)
 	default:
-		p.Check()
-		p.Fail(report.At(c.dialDue, h).Event(c.lostEvent).Want("a dial by %v", c.dialDue).Got("none before %v", at),
+		paused := d.props.excuses.paused.If(at <= d.History.Truth.Clock(h, truth.Timers).Deadline(c.dialDue, grace))
+		p.FailUnless(paused, report.At(c.dialDue, h).Event(c.lostEvent).Want("a dial by %v", c.dialDue).Got("none before %v", at),
 			"host %d lost a connection, had too few left and did not dial in time, %d rounds after its last handshake",
 			h, c.rounds)
 	}

@@ -42,7 +42,7 @@ func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
 	}
 	if r.lastRound != e.Key {
 		if slices.ContainsFunc(c.ends, func(x *endpoint) bool { return x.Up && !x.hasCredit() }) {
-			d.skipTurns(p, c, r, spaces, skipNoCredit)
+			p.Skip(skipNoCredit)
 			*r = roundRobin{served: r.served[:0]}
 		} else if r.rounds*turnsPerRound >= 2*len(c.ends) {
 			d.checkAllServed(e, p, r, spaces, what)
@@ -56,16 +56,11 @@ func (d *Checker) checkRoundRobin(e *sim.Event, out *step.Send, kind byte) {
 	}
 }
 
-// deservesTurn reports whether a connection leads to an honest neighbour in one of the spaces.
-func (d *Checker) deservesTurn(x *endpoint, spaces [][32]byte) bool {
-	peer := d.History.Truth.Host(x.Peer)
-	return x.Up && x.greeted && peer.Honest && replicatesAny(peer, spaces)
-}
-
 func (d *Checker) checkAllServed(e *sim.Event, p *report.Property, r *roundRobin, spaces [][32]byte, what string) {
 	c := &d.conns.hosts[e.Host]
 	for _, x := range c.ends {
-		if !d.deservesTurn(x, spaces) {
+		peer := d.History.Truth.Host(x.Peer)
+		if !x.Up || !x.greeted || !peer.Honest || !replicatesAny(peer, spaces) {
 			continue
 		}
 		d.conns.turnsChecked++
@@ -77,27 +72,11 @@ func (d *Checker) checkAllServed(e *sim.Event, p *report.Property, r *roundRobin
 	}
 }
 
-// skipTurns counts the neighbours in a cycle of turns that has begun and is abandoned.
-func (d *Checker) skipTurns(p *report.Property, c *connSet, r *roundRobin, spaces [][32]byte, reason string) {
-	if r.rounds == 0 {
-		return
-	}
-	for i := range c.ends {
-		if d.deservesTurn(c.ends[i], spaces) {
-			p.Skip(reason)
-		}
-	}
-}
-
 // restartRoundRobins abandons the cycles of a host whose connections change.
 func (d *Checker) restartRoundRobins(h sim.HostID) {
 	const reason = "connections changed"
 	c := &d.conns.hosts[h]
-	d.skipTurns(d.props.headsRoundRobin, c, &c.headsTurns, d.History.Truth.Host(h).Spaces, reason)
-	for _, space := range d.History.Truth.Host(h).Spaces {
-		if r := c.wantTurns[space]; r != nil {
-			d.skipTurns(d.props.wantsRoundRobin, c, r, [][32]byte{space}, reason)
-		}
-	}
+	d.props.headsRoundRobin.SkipN(reason, min(c.headsTurns.rounds, 1))
+	d.props.wantsRoundRobin.SkipN(reason, len(c.wantTurns))
 	c.headsTurns, c.wantTurns = roundRobin{}, nil
 }

@@ -97,18 +97,18 @@ func (d *Checker) checkResponseProcessed(h sim.HostID) {
 	o.unprocessed = nil
 }
 
-// excuseResponse releases a host from processing the last response.
-func (d *Checker) excuseResponse(h sim.HostID, reason string) {
+// skipResponse releases a host from processing the last response.
+func (d *Checker) skipResponse(h sim.HostID, reason string) {
 	if o := &d.obligations[h]; len(o.unprocessed) > 0 {
 		d.props.responsesProcessed.Skip(reason)
 		o.unprocessed = nil
 	}
 }
 
-// excuseObligations releases a host from all that it owes for its last steps.
-func (d *Checker) excuseObligations(h sim.HostID, reason string) {
-	d.excuseReaction(h, reason)
-	d.excuseResponse(h, reason)
+// skipObligations releases a host from all that it owes for its last steps.
+func (d *Checker) skipObligations(h sim.HostID, reason string) {
+	d.skipReaction(h, reason)
+	d.skipResponse(h, reason)
 	if d.obligations[h].needReceipt != nil {
 		d.props.receiptsRequested.Skip(reason)
 	}

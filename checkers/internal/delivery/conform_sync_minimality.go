@@ -112,7 +112,7 @@ func (d *Checker) checkWantResponse(e *sim.Event, r *receivedFrame, ops func(fun
 		r.pending = slices.DeleteFunc(r.pending, func(id decode.Key) bool { return id == o.ID })
 	}
 	if !d.endpoint(e, r.conn).hasCredit() {
-		d.excuseReaction(e.Host, skipNoCredit) // the rest waits until it is requested again
+		r.excuse = d.props.excuses.noCredit // the rest waits until it is requested again
 	}
 }
 

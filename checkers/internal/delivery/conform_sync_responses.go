@@ -1,6 +1,8 @@
 package delivery
 
 import (
+	"cmp"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -11,41 +13,38 @@ import (
 // expectResponse records what an honest host owes for a summary or a want from an honest peer: a response to the first
 // summary of a space on a connection, whichever other peers it serves, and the wanted operations that it has.
 func (d *Checker) expectResponse(e *sim.Event, in *step.Packet, r *receivedFrame) {
-	duty := d.props.wantResponse
-	if r.kind == decode.SummaryFrame {
-		duty = d.props.summaryResponse
-	}
-	if !d.endpoint(e, in.Conn).hasCredit() {
-		duty.Skip(skipNoCredit)
-		return
-	}
 	f, space := decode.OpenFrame(in.Bytes)
 	if r.kind == decode.SummaryFrame {
 		if k := (connSpace{e.Host, e.Life, in.Conn, space}); !d.sync.summarized[k] {
-			d.sync.summarized[k], r.duty, r.owed = true, duty, e.ID()
-			d.sync.responsesDue++
+			d.sync.summarized[k] = r.excuse == nil // otherwise the next one must be answered
+			d.expectAnswer(e, r, d.props.summaryResponse)
 		}
 		return
 	}
 	room := d.History.Truth.Limit(e.Host, e.Life, truth.WantedOps)
 	for id := range f.IDs {
 		if room == 0 {
-			duty.Skip("beyond the limit of requested operations")
+			d.props.wantResponse.Skip("beyond the limit of requested operations")
 			break
 		}
 		room--
 		if t := d.tracked[id]; t != nil && t.holders.Has(int(e.Host)) {
-			r.pending, r.duty, r.owed = append(r.pending, id), duty, e.ID()
-			d.sync.responsesDue++
+			r.pending = append(r.pending, id)
+			d.expectAnswer(e, r, d.props.wantResponse)
 		}
 	}
 }
 
+// expectAnswer records that a property requires a response to a frame, and counts it as due unless the host has an excuse.
+func (d *Checker) expectAnswer(e *sim.Event, r *receivedFrame, duty *report.Property) {
+	r.duty, r.owed = duty, e.ID()
+	if r.excuse == nil {
+		d.sync.responsesDue++
+	}
+}
+
 // expectRequest records that a host must request an operation that a neighbour's heads advertise, and that it neither
-// has nor buffers. The host is excused if:
-//   - it has no send credit, or the handshake is not complete;
-//   - a fault may have altered the heads;
-//   - it may be waiting for the response to a summary, which brings everything.
+// has nor buffers. It may instead wait for the response to a summary, which brings everything.
 func (d *Checker) expectRequest(e *sim.Event, in *step.Packet, r *receivedFrame) {
 	if !d.honest(e.Host) || !d.honest(e.Key.Src) {
 		return
@@ -55,17 +54,15 @@ func (d *Checker) expectRequest(e *sim.Event, in *step.Packet, r *receivedFrame)
 	if missing == nil {
 		return
 	}
-	switch p := d.props.requestsAdvertised; {
-	case !d.endpoint(e, in.Conn).hasCredit():
-		p.Skip(skipNoCredit)
-	case !d.endpoint(e, in.Conn).greeted:
-		p.Skip("handshake incomplete")
-	case !d.History.Truth.AllWork(truth.IntactPackets, e.Key.At):
-		p.Skip(skipCorruption)
-	case d.mayPostponeCatchUp(hostSpace{e.Host, space}, e.Key.Src, e.Key.At):
-		p.Skip("catch-up may be in progress")
-	default:
-		r.pending, r.duty, r.owed = append(r.pending, missing.op.ID), p, e.ID()
+	x := &d.props.excuses
+	r.requestExcuse = cmp.Or(
+		r.excuse,
+		x.noHandshake.If(r.excuse == nil && !d.endpoint(e, in.Conn).greeted),
+		d.ifCorrupted(e),
+		x.catchingUp.If(d.mayPostponeCatchUp(hostSpace{e.Host, space}, e.Key.Src, e.Key.At)),
+	)
+	r.pending, r.duty, r.owed = append(r.pending, missing.op.ID), d.props.requestsAdvertised, e.ID()
+	if r.requestExcuse == nil {
 		d.sync.newHeads++
 	}
 }
@@ -98,29 +95,29 @@ func (r *receivedFrame) closeDuty() (duty *report.Property, owed bool) {
 func (d *Checker) checkResponded(h sim.HostID) {
 	r := &d.sync.received[h]
 	duty, owed := r.closeDuty()
-	if duty != nil {
+	if duty != nil && !owed {
 		duty.Check()
 	}
 	if owed {
 		peer := r.step.Src
 		switch v := report.At(r.step.At, h, peer).Event(r.owed); r.kind {
 		case decode.PushFrame:
-			duty.Fail(v, "host %d received new operations from host %d in response to a summary, and did not request more", h, peer)
+			duty.FailUnless(r.excuse, v, "host %d received new operations from host %d in response to a summary, and did not request more", h, peer)
 		case decode.HeadsFrame:
-			duty.Fail(v.Ops(r.pending[0]), "host %d did not request operation %s, which host %d advertised and it does not have",
-				h, d.tracked[r.pending[0]].op, peer)
+			d.props.requestsAdvertised.FailUnless(r.requestExcuse, v.Ops(r.pending[0]),
+				"host %d did not request operation %s, which host %d advertised and it does not have", h, d.tracked[r.pending[0]].op, peer)
 		case decode.SummaryFrame:
-			duty.Fail(v, "host %d did not answer the first summary from host %d on a connection", h, peer)
+			duty.FailUnless(r.excuse, v, "host %d did not answer the first summary from host %d on a connection", h, peer)
 		default:
-			duty.Fail(v.Ops(r.pending[0]), "host %d did not send operation %s, which it has and host %d requested",
+			duty.FailUnless(r.excuse, v.Ops(r.pending[0]), "host %d did not send operation %s, which it has and host %d requested",
 				h, d.tracked[r.pending[0]].op, peer)
 		}
 	}
 	r.owed, r.pending = "", r.pending[:0]
 }
 
-// excuseReaction releases a host from the reaction to the last sync frame, if it still owes it.
-func (d *Checker) excuseReaction(h sim.HostID, reason string) {
+// skipReaction leaves the reaction to the last sync frame undecided, if a host still owes it.
+func (d *Checker) skipReaction(h sim.HostID, reason string) {
 	r := &d.sync.received[h]
 	if duty, owed := r.closeDuty(); owed {
 		duty.Skip(reason)

@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -21,21 +22,16 @@ func (d *Checker) checkClose(e *sim.Event, x *endpoint) {
 	if !wasEstablished || !bothHonest || !replicatesAny(peer, host.Spaces) {
 		return
 	}
-	p := d.props.keepsConnections
-	if !d.History.Truth.AllWork(truth.IntactPackets, e.Key.At) {
-		p.Skip(skipCorruption)
-		return
-	}
-	if peer.Launched != nil && !truth.Speaks(host, peer.Launched(d.History.Lives[x.Peer]).Minimum, e.Life) {
-		p.Skip("below the peer's minimum version")
-		return
-	}
 	d.conns.honestCloses++
-	p.Check()
-	if open, timeout := e.Key.At-x.Opened.At, d.History.Truth.Node.Greet; open < timeout {
-		p.Fail(report.On(e, e.Host, x.Peer).Want("at least %v", timeout).Got("%v", open),
-			"host %d closed its connection to host %d before the handshake timeout", e.Host, x.Peer)
+	p, open, timeout := d.props.keepsConnections, e.Key.At-x.Opened.At, d.History.Truth.Node.Greet
+	if open >= timeout {
+		p.Check()
+		return
 	}
+	isBelowMinimum := peer.Launched != nil && !truth.Speaks(host, peer.Launched(d.History.Lives[x.Peer]).Minimum, e.Life)
+	excuse := cmp.Or(d.ifCorrupted(e), d.props.excuses.outsideCore.If(isBelowMinimum))
+	p.FailUnless(excuse, report.On(e, e.Host, x.Peer).Want("at least %v", timeout).Got("%v", open),
+		"host %d closed its connection to host %d before the handshake timeout", e.Host, x.Peer)
 }
 
 func replicatesAny(h *truth.Host, spaces [][32]byte) bool {
@@ -105,14 +101,12 @@ func (d *Checker) checkConnLimits(h sim.HostID, now sim.Key) {
 
 // checkHandshakeTimeout checks that an open connection has not been silent from its start for longer than the timeout.
 func (d *Checker) checkHandshakeTimeout(h sim.HostID, x *endpoint, now time.Duration) {
-	switch p, timeout := d.props.handshakeTimeout, d.History.Truth.Node.Greet; {
-	case x.received || now <= x.Opened.At+timeout+handshakeSlack:
+	p, timeout := d.props.handshakeTimeout, d.History.Truth.Node.Greet
+	if x.received || now <= x.Opened.At+timeout+handshakeSlack {
 		p.Check()
-	case now <= d.History.Truth.Clock(h, truth.Timers).Deadline(x.Opened.At, timeout+handshakeSlack):
-		p.Skip(truth.SkipPaused)
-	default:
-		p.Check()
-		p.Fail(report.At(now, h, x.Peer).Want("closed after %v", timeout).Got("open after %v", now-x.Opened.At),
-			"host %d kept a connection to host %d on which nothing had ever arrived", h, x.Peer)
+		return
 	}
+	excuse := d.props.excuses.paused.If(now <= d.History.Truth.Clock(h, truth.Timers).Deadline(x.Opened.At, timeout+handshakeSlack))
+	p.FailUnless(excuse, report.At(now, h, x.Peer).Want("closed after %v", timeout).Got("open after %v", now-x.Opened.At),
+		"host %d kept a connection to host %d on which nothing had ever arrived", h, x.Peer)
 }

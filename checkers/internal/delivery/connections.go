@@ -116,7 +116,7 @@ func (d *Checker) onConnEvent(e *sim.Event) {
 		*c = connSet{hasViews: truth.Speaks(d.History.Truth.Host(e.Host), 3, e.Life)}
 		c.roundsKnown = d.dialsPredictably(e.Host)
 		d.catchUps.forget(e.Host)
-		d.excuseObligations(e.Host, skipHostDown) // the crash may have torn the step
+		d.skipObligations(e.Host, skipHostDown) // the crash may have torn the step
 	case sim.OnDial:
 		if c.lastRound != e.Key {
 			d.checkRedial(e.Host, at, "")

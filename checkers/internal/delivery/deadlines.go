@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
@@ -93,19 +94,15 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 
 // checkTimely checks a delivery against its deadline.
 func (d *Checker) checkTimely(e *sim.Event, t *trackedOp, saved time.Duration) {
-	switch p, at := d.props.timelyDelivery, e.Key.At; {
-	case at <= saved+d.spread || at <= d.deadline(t, saved, e.Host):
+	p, at := d.props.timelyDelivery, e.Key.At
+	if at <= saved+d.spread || at <= d.deadline(t, saved, e.Host) {
 		p.Check()
-	case !d.History.Truth.InCore(e.Host):
-		p.Skip(truth.SkipOutsideCore)
-	case !d.History.Truth.InCore(t.op.Host):
-		p.Skip(truth.SkipNotInCore)
-	default:
-		due := d.deadline(t, saved, e.Host)
-		p.Check()
-		p.Fail(report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Want("by %v", due).Got("%v", at),
-			"operation %s (%s), authored at %v by host %d, reached host %d late", t.op, t.op.Kind, t.op.At, t.op.Host, e.Host)
+		return
 	}
+	x, due := &d.props.excuses, d.deadline(t, saved, e.Host)
+	excuse := cmp.Or(x.outsideCore.If(!d.History.Truth.InCore(e.Host)), x.authorOutsideCore.If(!d.History.Truth.InCore(t.op.Host)))
+	p.FailUnless(excuse, report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Want("by %v", due).Got("%v", at),
+		"operation %s (%s), authored at %v by host %d, reached host %d late", t.op, t.op.Kind, t.op.At, t.op.Host, e.Host)
 }
 
 // deadline returns the time by which an operation that was saved at the given time must have reached a host.
@@ -127,9 +124,9 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 	stranded := d.History.StrandedAt(end.View, union)
 	for i := range s.Replicas {
 		r := &s.Replicas[i]
+		unseen -= savedIn[r.Space.ID]
 		if r.Set == nil {
 			p.SkipN("operation set unreadable", savedIn[r.Space.ID])
-			unseen -= savedIn[r.Space.ID]
 			continue
 		}
 		missing, known := missingFrom[r.Set]
@@ -137,12 +134,7 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 			missing = d.missingOps(r.Space.ID, r.Set)
 			missingFrom[r.Set] = missing
 		}
-		unseen -= savedIn[r.Space.ID]
 		p.CheckN(max(savedIn[r.Space.ID]-len(missing), 0))
-		if !d.History.Truth.InCore(r.Host) {
-			p.SkipN(truth.SkipOutsideCore, len(missing))
-			continue
-		}
 		for _, t := range missing {
 			due := d.deadline(t, t.saved, r.Host)
 			if due > end.At {
@@ -150,28 +142,35 @@ func (d *Checker) checkMissing(s *model.Snapshot, end sim.End) (notDue int) {
 				p.Skip(skipNotDue)
 				continue
 			}
-			nowhere := t.op.Index < 0 || !union[r.Space.Number].Has(t.op.Index)
-			if nowhere && !d.History.Truth.InCore(t.op.Host) {
-				p.Skip(truth.SkipNotInCore)
-				continue
+			excuse := d.props.excuses.outsideCore
+			if d.History.Truth.InCore(r.Host) {
+				excuse = d.excuseForLoss(t, union[r.Space.Number], stranded, end.View)
 			}
-			if nowhere && (d.History.MayHaveLostWrite(t.op.Host, t.saved) || !end.View.Up(t.op.Host)) {
-				d.withAuthor[t.op.ID] = true // the durability checker decides whether that is allowed
-				p.Skip("only the author had it")
-				continue
+			if excuse == d.props.excuses.onlyAuthor {
+				d.withAuthor[t.op.ID] = true
 			}
-			if stranded.Has(t.op) {
-				p.Skip(model.SkipStranded)
-				continue
+			if excuse == nil {
+				d.missRecovery(r.Host, t) // it may have had the operation once
 			}
-			d.missRecovery(r.Host, t) // it may have had the operation once
-			p.Check()
-			p.Fail(report.At(due, r.Host, t.op.Host).Ops(t.op.ID).Missing(due).Want("delivery by %v", due).Got("none").Known(d.missingDefect(r.Host, t.op, stranded)),
+			v := report.At(due, r.Host, t.op.Host).Ops(t.op.ID).Missing(due).Known(d.missingDefect(r.Host, t.op, stranded))
+			p.FailUnless(excuse, v.Want("delivery by %v", due).Got("none"),
 				"operation %s (%s), authored at %v by host %d, never reached host %d", t.op, t.op.Kind, t.op.At, t.op.Host, r.Host)
 		}
 	}
 	p.SkipN(skipHostDown, max(unseen, 0))
 	return notDue
+}
+
+// excuseForLoss returns why no replica in the core can get an operation, or nil. inCore has the operations of those replicas.
+// The durability checker decides whether a write may be lost.
+func (d *Checker) excuseForLoss(t *trackedOp, inCore container.Bitset, stranded *model.Stranded, v sim.View) *report.Excuse {
+	switch author, nowhere := t.op.Host, t.op.Index < 0 || !inCore.Has(t.op.Index); {
+	case nowhere && !d.History.Truth.InCore(author):
+		return d.props.excuses.authorOutsideCore
+	case nowhere && (d.History.MayHaveLostWrite(author, t.saved) || !v.Up(author)):
+		return d.props.excuses.onlyAuthor
+	}
+	return d.props.excuses.stranded.If(stranded.Has(t.op))
 }
 
 // missingOps returns the saved operations of a space that are not in a set.
@@ -191,14 +190,18 @@ func (d *Checker) checkReadable(e *sim.Event, refusal *step.Note) {
 	if refusal.Text != step.RefuseMalformed || refusal.Peer == 0 || !d.honest(e.Host) || !d.honest(from) {
 		return
 	}
-	if !d.History.Truth.AllWork(truth.IntactPackets, e.Key.At) {
-		d.props.readableOperations.Skip(skipCorruption)
-		return
+	p, excuse := d.props.readableOperations, d.ifCorrupted(e)
+	if excuse == nil { // the history must not learn altered bytes
+		if o := d.History.LearnCached(refusal.Data); o.Verified() && d.History.MayRefuse(e.Host, e.Life, o) {
+			p.Check()
+			return
+		}
 	}
-	d.props.readableOperations.Check()
-	if o := d.History.LearnCached(refusal.Data); o.Verified() && d.History.MayRefuse(e.Host, e.Life, o) {
-		return
-	}
-	d.props.readableOperations.Fail(report.On(e, e.Host, from),
+	p.FailUnless(excuse, report.On(e, e.Host, from),
 		"host %d could not decode the %d bytes that host %d sent it as an operation", e.Host, len(refusal.Data), from)
+}
+
+// ifCorrupted returns the excuse for what a host does with a packet that a fault may have altered, or nil.
+func (d *Checker) ifCorrupted(e *sim.Event) *report.Excuse {
+	return d.props.excuses.corrupted.If(!d.History.Truth.AllWork(truth.IntactPackets, e.Key.At))
 }

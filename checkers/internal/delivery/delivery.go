@@ -205,12 +205,12 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 			t.buffered.Add(int(e.Host))
 		}
 	case step.NoteForgotten:
-		d.excuseResponse(e.Host, skipDropped)
+		d.skipResponse(e.Host, skipDropped)
 		if t := d.tracked[n.Op]; t != nil {
 			t.buffered.Remove(int(e.Host))
 		}
 	case step.NoteRefused:
-		d.excuseResponse(e.Host, skipDropped)
+		d.skipResponse(e.Host, skipDropped)
 		d.checkReadable(e, n)
 	case step.NoteNeighbour:
 		d.onViewChange(e, n)
@@ -278,7 +278,7 @@ func (d *Checker) skipFinalChecks() {
 	d.props.eventualDelivery.SkipN(skipCutShort, d.due)
 	for i := range d.conns.hosts {
 		h, c := sim.HostID(i), &d.conns.hosts[i]
-		d.excuseObligations(h, skipCutShort)
+		d.skipObligations(h, skipCutShort)
 		if d.costs[h].responses > 0 {
 			d.props.catchUpCost.Skip(skipCutShort)
 		}

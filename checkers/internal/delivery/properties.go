@@ -18,17 +18,22 @@ type properties struct {
 	receiptsRequested, headsRoundRobin, wantsRoundRobin            *report.Property
 
 	linksUsed, redial, acceptsConnections, keepsConnections, reservedDialSlots *report.Property
+
+	excuses excuses
 }
 
 func declareProperties(t *report.Table) properties {
+	x := declareExcuses(t)
 	return properties{
+		excuses: x,
 		eventualDelivery: t.Liveness("eventual-delivery",
-			"At the end, every honest replica has each honest operation whose deadline has passed."),
+			"At the end, every honest replica has each honest operation whose deadline has passed.",
+			x.outsideCore, x.authorOutsideCore, x.onlyAuthor, x.stranded),
 		timelyDelivery: t.Liveness("timely-delivery",
-			"An honest operation that reaches an honest replica does so by its deadline."),
+			"An honest operation that reaches an honest replica does so by its deadline.", x.outsideCore, x.authorOutsideCore),
 		noStragglers: t.Liveness("no-stragglers",
 			"A node does not lack for minutes an operation that a reachable current or recent neighbour has, "+
-				"whatever faults other hosts have."),
+				"whatever faults other hosts have.", x.needsSignaling, x.otherNeighbours),
 		requestsAnswered: t.Liveness("requests-answered",
 			"A node that stays up answers every local request."),
 		localReplies: t.Liveness("local-replies",
@@ -36,12 +41,12 @@ func declareProperties(t *report.Table) properties {
 		spaceIsolation: t.Safety("space-isolation",
 			"A node sends a space's sync frames to no honest peer that does not replicate the space."),
 		readableOperations: t.Safety("readable-operations",
-			"An honest node can decode every operation that another sends it, whatever their releases."),
+			"An honest node can decode every operation that another sends it, whatever their releases.", x.corrupted),
 		catchUpCost: t.Safety("catch-up-cost",
 			"The old operations that a node is sent again are bounded by what it missed and what it requested."),
 		backlogDrains: t.Liveness("backlog-drains",
 			"On a link of up to 1 Mbit/s, what a node has missed arrives within twice the time that its bytes need, and what it has "+
-				"written is durable within w+2 times, plus 10 s. Reconnecting and other traffic do not count."),
+				"written is durable within w+2 times, plus 10 s. Reconnecting and other traffic do not count.", x.byzantinePeers, x.lastingFault),
 		boundedRepeats: t.Safety("bounded-repeats",
 			"A connection never carries more than two copies of one request for a receipt, or of one chunk of a file."),
 		connectionLimit: t.Safety("connection-limit",
@@ -49,12 +54,12 @@ func declareProperties(t *report.Table) properties {
 		connectionsPerPeer: t.Safety("connections-per-peer",
 			"A node of release 1 or 2 accepts only a limited number of connections from one peer."),
 		handshakeTimeout: t.Liveness("handshake-timeout",
-			"A node of release 1 or 2 closes a connection on which nothing arrives in time."),
+			"A node of release 1 or 2 closes a connection on which nothing arrives in time.", x.paused),
 
 		summaryResponse: t.Conformance("summary-response",
-			"A node answers the first summary of a space on a connection in the step that receives it."),
+			"A node answers the first summary of a space on a connection in the step that receives it.", x.noCredit),
 		wantResponse: t.Conformance("want-response",
-			"A node sends the requested operations that it has in the step that receives the request."),
+			"A node sends the requested operations that it has in the step that receives the request.", x.noCredit),
 		reliableResponses: t.Conformance("reliable-responses",
 			"A node answers sync requests on the reliable channel."),
 		noRedundantOps: t.Conformance("no-redundant-operations",
@@ -74,7 +79,8 @@ func declareProperties(t *report.Table) properties {
 		soundSummaries: t.Conformance("sound-summaries",
 			"A summary claims no operation of an honest chain that the node lacks."),
 		requestsAdvertised: t.Conformance("requests-advertised",
-			"A node that lacks an operation in a neighbour's heads requests it in the same step."),
+			"A node that lacks an operation in a neighbour's heads requests it in the same step.",
+			x.noCredit, x.noHandshake, x.corrupted, x.catchingUp),
 		wantsOnlyMissing: t.Conformance("wants-only-missing",
 			"A node does not request an operation that it has with all its payloads."),
 		singleWant: t.Conformance("one-want-per-step",
@@ -82,9 +88,9 @@ func declareProperties(t *report.Table) properties {
 		nonEmptyWant: t.Conformance("non-empty-wants",
 			"A want request names at least one operation."),
 		catchUpContinues: t.Conformance("catch-up-continues",
-			"A node whose summary was answered with new operations sends that peer the next summary in the same step."),
+			"A node whose summary was answered with new operations sends that peer the next summary in the same step.", x.noCredit),
 		singleCatchUp: t.Conformance("one-catch-up-at-a-time",
-			"A node waits for the response to a summary, or for its timeout, before it sends one to another neighbour."),
+			"A node waits for the response to a summary, or for its timeout, before it sends one to another neighbour.", x.catchingUp),
 		catchUpFailover: t.Conformance("catch-up-failover",
 			"A node avoids a neighbour that left a summary unanswered for two timeouts, if it has another."),
 		receiptsRequested: t.Conformance("receipts-requested",
@@ -95,22 +101,21 @@ func declareProperties(t *report.Table) properties {
 			"A node of release 1 or 2 requests missing causal parents from all honest neighbours in turn."),
 
 		linksUsed: t.Conformance("links-used",
-			"Once faults have ended, a node of release 1 or 2 sends something to each honest neighbour."),
+			"Once faults have ended, a node of release 1 or 2 sends something to each honest neighbour.", x.outsideCore),
 		redial: t.Conformance("redial",
-			"A node of release 1 or 2 that has lost an outgoing connection and has too few dials again within its back-off."),
+			"A node of release 1 or 2 that has lost an outgoing connection and has too few dials again within its back-off.", x.paused),
 		acceptsConnections: t.Conformance("accepts-connections",
 			"A node of release 1 or 2 refuses no incoming connection while it has room for it."),
 		keepsConnections: t.Conformance("keeps-connections",
-			"A node of release 1 or 2 does not close an open connection to an honest replica before the handshake timeout."),
+			"A node of release 1 or 2 does not close an open connection to an honest replica before the handshake timeout.", x.corrupted, x.outsideCore),
 		reservedDialSlots: t.Conformance("reserved-dial-slots",
 			"A node of release 1 or 2 keeps some of its connection slots for its own dials."),
 	}
 }
 
-// Reasons for which several properties skip a case.
+// Reasons for which several properties leave a case unevaluated.
 const (
-	skipHostDown   = "host down"
-	skipCutShort   = "run cut short"
-	skipNoCredit   = "no send credit"
-	skipCorruption = "after a corruption fault"
+	skipHostDown = "host down"
+	skipCutShort = "run cut short"
+	skipNoCredit = "no send credit"
 )

@@ -162,18 +162,17 @@ func TestOnlyAnUnansweredSummaryExcusesLonger(t *testing.T) {
 	}
 }
 
-// TestSilentLinkUnderALastingFault has a host outside the core send nothing. Only a fault that gossip suffers from excuses that.
+// TestSilentLinkUnderALastingFault has a host send nothing. Only a fault on an end of the link excuses that.
 func TestSilentLinkUnderALastingFault(t *testing.T) {
-	for kind, fails := range map[string]bool{"full-disk": true, "one-way-cut": false} {
+	for h, fails := range map[sim.HostID]bool{3: true, 2: false} {
 		s := newFixture(t)
-		window := sim.Window{Kind: kind, End: time.Hour}
-		window.Lasting.Add(2)
+		window := sim.Window{Kind: "one-way-cut", End: time.Hour}
+		window.Lasting.Add(h)
 		s.Truth.Faults = []sim.Window{window}
-		s.Truth.Reach = []truth.Cut{{Parts: func(a, b sim.HostID) bool { return a == 2 || b == 2 }}}
 		connect(s, 1, 2)
 		s.Now = time.Minute
 		if got := isViolated(s, "links-used"); got != fails {
-			t.Errorf("%s: violated is %v", kind, got)
+			t.Errorf("with a fault on host %d, violated is %v", h, got)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -160,18 +161,15 @@ func (d *Checker) checkBacklog(b *slowBacklog, now time.Duration) {
 		p.Skip("left to the deadlines of its operations")
 	case took <= allowed:
 		p.Check()
-	case slices.ContainsFunc(t.Hosts, isByzantine):
-		p.Skip("Byzantine peers may use up the link")
-	case t.Disturbed(d.slowLinks.since+1, now):
-		p.Skip("a fault lasts")
 	default:
-		p.Check()
+		x := &d.props.excuses
+		excuse := cmp.Or(x.byzantinePeers.If(slices.ContainsFunc(t.Hosts, isByzantine)), x.lastingFault.If(t.Disturbed(d.slowLinks.since+1, now)))
 		what := "fetch the %d bytes that it had missed at %v, over a downlink"
 		if b.isUpload {
 			what = "make durable the %d bytes that it had written by %v, over an uplink"
 		}
 		v := report.At(now, b.host).Known(d.backlogDefect(b.host))
-		p.Fail(v.Want("within %v", allowed.Round(time.Millisecond)).Got("%v", took.Round(time.Millisecond)),
+		p.FailUnless(excuse, v.Want("within %v", allowed.Round(time.Millisecond)).Got("%v", took.Round(time.Millisecond)),
 			"host %d took too long to "+what+" of %.0f kbit/s, which carried %d bytes for them", b.host, b.bytes, d.slowLinks.since, b.rate/1000, b.copyBytes)
 	}
 }

@@ -19,25 +19,20 @@ const (
 	diskFlush    = 5 * time.Second  // a relaxed commit survives power loss after this long
 )
 
-// Reasons for which a host that is behind need not catch up yet.
+// Reasons for which the promise does not cover a host that is behind.
 const (
 	skipOlderRelease = "older release"
 	skipNoKnownPeer  = "no peer to remember, or disk lost"
 	skipPeersBehind  = "known peers down, behind or not honest"
 	skipPathFault    = "fault on the host or its peers"
-	skipNeedsSignal  = "dial needs signaling"
-	skipHasOthers    = "has other neighbours"
 )
 
 // stragglerTracker finds hosts that stay behind although a peer that they know could bring them up to date.
 //
 // The deadlines of single operations miss these hosts: any open fault suspends all of them, even one on unrelated
-// hosts. Here only a fault on the host, on that peer or on the path between them is an excuse. A host is also skipped if:
-//   - it or that peer runs release 1 or 2;
-//   - no such peer is up, honest and ahead of it;
-//   - it has no peer to remember: none stayed for about two membership cycles while its disk took writes, or the disk was lost,
-//     restored or damaged;
-//   - only a former neighbour could help, and the host has two other neighbours or would need signaling to dial it.
+// hosts. Here only a fault on the host, on that peer or on the path between them does. The promise also leaves out
+// releases 1 and 2, retired hosts, and peers that a host cannot remember: they stayed for less than about two membership cycles while
+// its disk took writes, or the disk was lost, restored or damaged.
 type stragglerTracker struct {
 	known    map[hostSpace][]knownPeer // the latest change first
 	up       container.Bitset
@@ -61,7 +56,8 @@ type knownPeer struct {
 
 	owed      *trackedOp // an operation that the host could have fetched from the peer at every scan since owedSince
 	owedSince time.Duration
-	reported  bool // owed is overdue, and has been reported
+	excuse    *report.Excuse // for not fetching it, at all those scans
+	reported  bool           // owed is overdue without an excuse, and has been reported
 }
 
 // stragglerLimit returns how long a host may lack an operation that a known, reachable peer has.
@@ -204,7 +200,7 @@ func (d *Checker) checkStraggler(key hostSpace, missing []*trackedOp, at time.Du
 		return
 	}
 	neighbours := container.CountFunc(peers, func(p knownPeer) bool { return p.active })
-	excuse, decided := skipNoKnownPeer, false
+	uncovered, decided := skipNoKnownPeer, false
 	for i := range peers {
 		p := &peers[i]
 		if !p.active && !p.lasted {
@@ -212,42 +208,53 @@ func (d *Checker) checkStraggler(key hostSpace, missing []*trackedOp, at time.Du
 		}
 		has := func(t *trackedOp) bool { return t.holders.Has(int(p.peer)) }
 		first := slices.IndexFunc(missing, has)
-		if why := d.cannotFetch(h, p, first >= 0, neighbours, at); why != "" {
-			if p.owed = nil; excuse == skipNoKnownPeer || excuse == skipPeersBehind {
-				excuse = why
+		if why := d.cannotFetch(h, p, first >= 0, at); why != "" {
+			if p.owed = nil; uncovered == skipNoKnownPeer || uncovered == skipPeersBehind {
+				uncovered = why
 			}
 			continue
 		}
-		if p.owed == nil || !has(p.owed) || p.owed.holders.Has(int(h)) {
-			p.owed, p.owedSince, p.reported = missing[first], at, false
+		excuse := d.excuseForNotDialling(p, neighbours)
+		if p.owed == nil || !has(p.owed) || p.owed.holders.Has(int(h)) || excuse != p.excuse {
+			p.owed, p.owedSince, p.excuse, p.reported = missing[first], at, excuse, false
 		}
 		decided = true
 	}
 	if !decided {
-		prop.Skip(excuse)
-		return
-	}
-	prop.Check()
-	if slices.ContainsFunc(peers, func(p knownPeer) bool { return p.owed != nil && p.reported }) {
+		prop.Skip(uncovered)
 		return
 	}
 	limit := d.stragglerLimit()
-	if i := slices.IndexFunc(peers, func(p knownPeer) bool { return p.owed != nil && at > p.owedSince+limit }); i >= 0 {
-		p, relation := &peers[i], "former neighbour"
-		if p.reported = true; p.active {
-			relation = "neighbour"
-		}
-		v := report.At(at, h, p.peer).Ops(p.owed.op.ID).Space(key.space).Missing(p.owedSince + limit)
-		v = v.Known(d.stragglerDefect(h, p))
-		prop.Fail(v.Want("at most %v", limit.Round(time.Second)).Got("%v", (at-p.owedSince).Round(time.Second)),
-			"host %d stayed behind in space %s although its %s, host %d, was reachable and had operation %s; it lacked %d in all",
-			h, decode.ShortID(key.space), relation, p.peer, p.owed.op, len(missing))
+	p := overduePeer(peers, at-limit)
+	if p == nil || slices.ContainsFunc(peers, func(p knownPeer) bool { return p.owed != nil && p.reported }) {
+		prop.Check()
+		return
 	}
+	p.reported = p.excuse == nil
+	relation := "former neighbour"
+	if p.active {
+		relation = "neighbour"
+	}
+	v := report.At(at, h, p.peer).Ops(p.owed.op.ID).Space(key.space).Missing(p.owedSince + limit).Known(d.stragglerDefect(h, p))
+	prop.FailUnless(p.excuse, v.Want("at most %v", limit.Round(time.Second)).Got("%v", (at-p.owedSince).Round(time.Second)),
+		"host %d stayed behind in space %s although its %s, host %d, was reachable and had operation %s; it lacked %d in all",
+		h, decode.ShortID(key.space), relation, p.peer, p.owed.op, len(missing))
 }
 
-// cannotFetch returns why a host could not be expected to fetch from a known peer since the last scan, or "". A host
-// has to search for a former neighbour only while it has at most one other.
-func (d *Checker) cannotFetch(h sim.HostID, p *knownPeer, isAhead bool, neighbours int, at time.Duration) string {
+// overduePeer returns a peer that could have supplied an operation since before a time, or nil. It prefers one without an excuse.
+func overduePeer(peers []knownPeer, before time.Duration) (found *knownPeer) {
+	for i := range peers {
+		p := &peers[i]
+		isOverdue := p.owed != nil && p.owedSince < before
+		if isOverdue && (found == nil || found.excuse != nil) {
+			found = p
+		}
+	}
+	return found
+}
+
+// cannotFetch returns why the promise has not covered a known peer since the last scan, or "".
+func (d *Checker) cannotFetch(h sim.HostID, p *knownPeer, isAhead bool, at time.Duration) string {
 	since := d.stragglers.lastScan
 	switch {
 	case !isAhead || !d.stragglers.up.Has(int(p.peer)):
@@ -258,12 +265,17 @@ func (d *Checker) cannotFetch(h sim.HostID, p *knownPeer, isAhead bool, neighbou
 		return skipOlderRelease
 	case d.History.Truth.UndisturbedSince(h, p.peer, since, at) != since:
 		return skipPathFault
-	case p.active:
-		return ""
-	case len(d.History.Truth.Signals.Services) > 0: // NATs and the limits of relays may leave no path
-		return skipNeedsSignal
-	case neighbours > 1:
-		return skipHasOthers
 	}
 	return ""
+}
+
+// excuseForNotDialling returns why a host need not reach a former neighbour, or nil. It searches only while it has at most one other.
+func (d *Checker) excuseForNotDialling(p *knownPeer, neighbours int) *report.Excuse {
+	switch {
+	case p.active:
+		return nil
+	case len(d.History.Truth.Signals.Services) > 0: // NATs and the limits of relays may leave no path
+		return d.props.excuses.needsSignaling
+	}
+	return d.props.excuses.otherNeighbours.If(neighbours > 1)
 }

@@ -78,12 +78,16 @@ func TestStragglers(t *testing.T) {
 			verdict := s.Finish()["delivery"]
 			r := verdict.Properties[slices.IndexFunc(verdict.Properties, func(r sim.PropertyResult) bool { return r.ID == "delivery/no-stragglers" })]
 			i := slices.IndexFunc(verdict.Violations, func(v sim.Violation) bool { return v.Property == r.ID })
+			least := 10
+			if len(r.Excused) > 0 { // only the scans after the limit count
+				least = 0
+			}
 			switch {
 			case c.skipped == "" && (i < 0 || verdict.Violations[i].Hosts[0] != 1 || verdict.Violations[i].Ops[0] != op.ID):
 				t.Errorf("got violations %+v and skips %v, want a violation at host 1", verdict.Violations, r.Skipped)
 			case c.skipped != "" && i >= 0:
 				t.Errorf("false alarm: %+v", verdict.Violations[i])
-			case c.skipped != "" && !slices.ContainsFunc(r.Skipped, func(k sim.Skip) bool { return k.Reason == c.skipped && k.Count > 10 }):
+			case c.skipped != "" && !slices.ContainsFunc(r.Skipped, func(k sim.Skip) bool { return k.Reason == c.skipped && k.Count > least }):
 				t.Errorf("got skips %v, want %q", r.Skipped, c.skipped)
 			}
 		})

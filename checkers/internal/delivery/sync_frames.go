@@ -35,6 +35,9 @@ type receivedFrame struct {
 	duty    *report.Property // requires the reaction, until the case is counted; nil if none does
 	owed    string           // the event, while the reaction is owed
 	pending []decode.Key     // the operations that must still be sent (want) or requested (heads)
+
+	excuse        *report.Excuse // for not reacting to any frame
+	requestExcuse *report.Excuse // for not reacting to heads, which includes that
 }
 
 // connSpace is a space on one connection of a host.
@@ -59,6 +62,7 @@ func (d *Checker) onFrame(e *sim.Event, in *step.Packet, mustContinue bool) {
 	d.checkResponded(e.Host)
 	r := &d.sync.received[e.Host]
 	r.step, r.conn, r.kind, r.broughtNew = e.Key, in.Conn, kind, false
+	r.excuse = d.props.excuses.noCredit.If(!d.endpoint(e, in.Conn).hasCredit())
 	switch kind {
 	case decode.HeadsFrame:
 		d.expectRequest(e, in, r)
@@ -67,13 +71,8 @@ func (d *Checker) onFrame(e *sim.Event, in *step.Packet, mustContinue bool) {
 		if d.honest(e.Host) && d.honest(e.Key.Src) {
 			d.props.noEcho.Check() // checkPushInReaction reports a violation
 		}
-		if !mustContinue || !d.honest(e.Host) {
-			return
-		}
-		if d.endpoint(e, in.Conn).hasCredit() {
+		if mustContinue && d.honest(e.Host) {
 			r.duty, r.owed = d.props.catchUpContinues, e.ID()
-		} else {
-			d.props.catchUpContinues.Skip(skipNoCredit)
 		}
 	default:
 		r.request = append(r.request[:0], in.Bytes...)

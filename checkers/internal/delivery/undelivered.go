@@ -19,11 +19,11 @@ func (d *Checker) countUndelivered(s *model.Snapshot, up []container.Bitset, v s
 			continue
 		}
 		cause := delays.Open
-		switch {
+		switch excuse := d.excuseForLoss(t, union[sp.Number], stranded, v); {
 		case t.op.Index >= 0 && union[sp.Number].Has(t.op.Index):
-		case !d.History.Truth.InCore(t.op.Host):
+		case excuse == d.props.excuses.authorOutsideCore:
 			cause = delays.OutsideCore
-		case d.History.MayHaveLostWrite(t.op.Host, t.saved), !v.Up(t.op.Host), stranded.Has(t.op):
+		case excuse != nil:
 			cause = delays.Lost
 		}
 		d.countUnreached(t, d.replicas[sp.Number].Members(), up[sp.Number], cause)

@@ -50,8 +50,8 @@ func pullOf(requester, supplier sim.HostID, bytes int, frames ...transit) *trace
 	return p
 }
 
-func pullFrame(kind string, sentMillis, arrivedMillis time.Duration) transit {
-	return transit{kind, sentMillis * time.Millisecond, arrivedMillis * time.Millisecond}
+func pullFrame(kind string, sentMillis, arrivedMillis int) transit {
+	return transit{kind, time.Duration(sentMillis) * time.Millisecond, time.Duration(arrivedMillis) * time.Millisecond}
 }
 
 func TestOnlyThePullsToTheLastHostDelayHealing(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -95,16 +96,19 @@ func needsExcuse(t *testing.T, p storedPlan, id string) bool {
 		return false
 	}
 	p.plan.Scenario.NoExcuse = []string{id}
-	return usesExcuse(&o.Record, id) && p.run(t).Record.Outcome == results.Fail
+	excusedProperty, used := propertyExcusedBy(&o.Record, id)
+	cannotFail := conformance.WhyWaived(excusedProperty) != ""
+	return used && (cannotFail || p.run(t).Record.Outcome == results.Fail)
 }
 
-func usesExcuse(r *results.Record, id string) bool {
+// propertyExcusedBy returns the first property of which an excuse hid a violation.
+func propertyExcusedBy(r *results.Record, id string) (_ string, found bool) {
 	for _, v := range r.Verdicts {
 		for _, property := range v.Properties {
 			if slices.ContainsFunc(property.Excused, func(c results.ExcusedCases) bool { return c.Excuse == id }) {
-				return true
+				return property.ID, true
 			}
 		}
 	}
-	return false
+	return "", false
 }

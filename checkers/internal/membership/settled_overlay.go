@@ -86,17 +86,6 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	}
 }
 
-// probeDefect returns the known defect by which one of two distant hosts gives up on the other's answer to a probe, or nil.
-func (o *Overlay) probeDefect(a, b sim.HostID) *truth.KnownGap {
-	for _, release := range slices.Concat(truth.ReleasesOf(o.truth.Host(a)), truth.ReleasesOf(o.truth.Host(b))) {
-		gap := truth.GapOf(release, truth.DropsDistantPeers)
-		if gap != nil && o.truth.Net.Between != nil && 2*o.truth.Net.Between(a, b) > o.truth.Views.Answer {
-			return gap
-		}
-	}
-	return nil
-}
-
 // checkPassiveViewSizes checks the limit on the passive views of a space, which no fault lifts. It returns a bound on the sum of their sizes.
 func (o *Overlay) checkPassiveViewSizes(at time.Duration, space decode.Key, hosts []sim.HostID, v sim.View) (sum int) {
 	p, limit := o.props.passiveViewSize, o.truth.Views.Passive

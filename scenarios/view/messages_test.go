@@ -3,6 +3,7 @@ package view
 import (
 	"bytes"
 	"fmt"
+	"math/bits"
 	"maps"
 	"slices"
 	"strings"
@@ -31,6 +32,15 @@ func sentBytes(t *testing.T, v *Viewer, h sim.HostID) (packets [][]byte) {
 	return packets
 }
 
+// isCopy reports whether a packet has the bytes that were sent, but for the one bit that corruption flips.
+func isCopy(received, sent []byte) bool {
+	flipped := 0
+	for i := range min(len(received), len(sent)) {
+		flipped += bits.OnesCount8(received[i] ^ sent[i])
+	}
+	return len(received) == len(sent) && flipped <= 1
+}
+
 // checkMessages verifies that each packet links to an earlier step that sends its bytes to its receiver when replayed.
 // It returns how many packets link to no step.
 func checkMessages(t *testing.T, v *Viewer) (unlinked int) {
@@ -49,7 +59,7 @@ func checkMessages(t *testing.T, v *Viewer) (unlinked int) {
 				continue
 			}
 			_, s := r.findSend(f.Key.Src, f.origin)
-			if !bytes.Equal(b, sent[f.Key.Src][f.origin-1]) || s.to != h || s.at > f.Key.At {
+			if !isCopy(b, sent[f.Key.Src][f.origin-1]) || s.to != h || s.at > f.Key.At {
 				t.Fatalf("host %d, step %d at %v links to %+v, which is another packet", h, f.n, f.Key.At, s)
 			}
 		}

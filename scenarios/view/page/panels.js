@@ -124,7 +124,7 @@ var CausePanel = class {
       this.box,
       el3("p", { class: "failure" }, linked(failure)),
       this.otherFailures(explanation.checker),
-      context.map((text) => el3("p", { class: "context" }, linked(text))),
+      context.map((text) => el3("p", { class: text[0].text.startsWith("Cause: ") ? "context root" : "context" }, linked(text))),
       el3("ol", { class: "story" }, this.items),
       conclusions.map((text) => el3("p", {}, linked(text))),
       compare && el3("p", {}, el3("a", { href: compareAddress }, `Compare hosts ${compare.host} and ${compare.other} at ${seconds(compare.at)}`))
@@ -332,7 +332,7 @@ var Diagram = class {
     const isVisible = hosts.includes(from.host) && hosts.includes(to.host) && sent <= interval.to && arrival2 >= interval.from;
     if (!isVisible) return false;
     const [x1, y1] = [this.x(sent), this.y(from.host)];
-    const [x2, y2] = lost ? [x1 + lostLength, (y1 + this.y(to.host)) / 2] : [this.x(arrival2), this.y(to.host)];
+    const [x2, y2] = lost ? [x1 + lostLength, this.lossHeight(from.host, to.host)] : [this.x(arrival2), this.y(to.host)];
     const fate = lost ? `; ${message.fate}` : hasArrived ? `, received at ${seconds3(to.at)}` : "";
     const departure = from.n > 0 ? `, sent at ${seconds3(sent)}` : "";
     return el6(
@@ -343,6 +343,11 @@ var Diagram = class {
       el6("svg:line", { x1, y1, x2, y2, "marker-end": !lost && "url(#arrowhead)" }),
       lost && el6("svg:path", { d: `M${x2 - 3} ${y2 - 3}l6 6m0 -6l-6 6` })
     );
+  }
+  /** Returns where a lost message ends: about halfway, but between two lanes, so that it seems to reach no host. */
+  lossHeight(from, to) {
+    const lanes = Math.round((this.y(to) - this.y(from)) / this.laneHeight);
+    return this.y(from) + Math.sign(lanes) * (Math.ceil(Math.abs(lanes) / 2) - 0.5) * this.laneHeight;
   }
   cursor() {
     const { selected, interval } = this.scene;

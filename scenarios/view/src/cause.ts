@@ -65,7 +65,7 @@ export class CausePanel {
       this.box,
       el("p", { class: "failure" }, linked(failure)),
       this.otherFailures(explanation.checker),
-      context.map((text) => el("p", { class: "context" }, linked(text))),
+      context.map((text) => el("p", { class: text[0].text.startsWith("Cause: ") ? "context root" : "context" }, linked(text))),
       el("ol", { class: "story" }, this.items),
       conclusions.map((text) => el("p", {}, linked(text))),
       compare && el("p", {}, el("a", { href: compareAddress }, `Compare hosts ${compare.host} and ${compare.other} at ${seconds(compare.at)}`)),

@@ -146,7 +146,7 @@ export class Diagram {
     const isVisible = hosts.includes(from.host) && hosts.includes(to.host) && sent <= interval.to && arrival >= interval.from;
     if (!isVisible) return false;
     const [x1, y1] = [this.x(sent), this.y(from.host)];
-    const [x2, y2] = lost ? [x1 + lostLength, (y1 + this.y(to.host)) / 2] : [this.x(arrival), this.y(to.host)];
+    const [x2, y2] = lost ? [x1 + lostLength, this.lossHeight(from.host, to.host)] : [this.x(arrival), this.y(to.host)];
     const fate = lost ? `; ${message.fate}` : hasArrived ? `, received at ${seconds(to.at)}` : "";
     const departure = from.n > 0 ? `, sent at ${seconds(sent)}` : "";
     return el(
@@ -157,6 +157,12 @@ export class Diagram {
       el("svg:line", { x1, y1, x2, y2, "marker-end": !lost && "url(#arrowhead)" }),
       lost && el("svg:path", { d: `M${x2 - 3} ${y2 - 3}l6 6m0 -6l-6 6` }),
     );
+  }
+
+  /** Returns where a lost message ends: about halfway, but between two lanes, so that it seems to reach no host. */
+  private lossHeight(from: number, to: number): number {
+    const lanes = Math.round((this.y(to) - this.y(from)) / this.laneHeight);
+    return this.y(from) + Math.sign(lanes) * (Math.ceil(Math.abs(lanes) / 2) - 0.5) * this.laneHeight;
   }
 
   private cursor(): SVGElement | false {

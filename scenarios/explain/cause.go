@@ -101,13 +101,14 @@ func (w *storyBuilder) addDelay() {
 		w.concludeWait(a)
 		w.addEndOfWait(a.wait)
 	}
-	for _, o := range w.delay.sums {
-		switch {
-		case 10*o.times.length() < w.delay.total:
-		case o.kind == byLink:
+	shown := map[linkload.Link]bool{}
+	for i, o := range w.delay.sums {
+		if o.kind == byBacklog && i == 0 { // it shows that the sender's link was not the limit
+			o.link = linkload.Link{Host: w.delay.longestWith(o.text).from, Direction: linkload.Up}
+		}
+		if o.link.Host != 0 && !shown[o.link] && 10*o.times.length() >= w.delay.total {
+			shown[o.link] = true
 			w.concludeLink(w.usageIn(o.link, o.times))
-		case o.kind == byBacklog && o.text == w.delay.sums[0].text: // it shows that the sender's link was not the limit
-			w.concludeLink(w.usageIn(linkload.Link{Host: w.delay.longestWith(o.text).from, Direction: linkload.Up}, o.times))
 		}
 	}
 }
@@ -170,6 +171,8 @@ func (w *storyBuilder) blameObstacle(o *obstacle) {
 		if a.backlog != nil {
 			behind += "; ahead of it is " + a.backlog.describe(false)
 		}
+	case o.kind == bySendBuffers:
+		behind += " " + w.summarizeSendBuffers(a.wait) + "; ahead of it is " + a.backlog.describe(true)
 	case o.kind == byBacklog:
 		behind = a.backlog.describe(true)
 	}

@@ -133,6 +133,17 @@ func TestWhereTheTimeWent(t *testing.T) {
 	}
 }
 
+// TestALossyPathIsNoFullLink has a backlog whose congestion windows stay small.
+func TestALossyPathIsNoFullLink(t *testing.T) {
+	r := reportOf(t, planOf(t, `
+duration: 20s
+network: {latency: 150ms, loss: 0.04, bandwidth: true, congestion: true, transport: webrtc}
+groups: [{name: ann, count: 1, role: owner, up: 50 Mbit/s}, {name: others, count: 2, role: member}]
+work: [{kind: broadcasts, groups: [ann], operations: 40, begin: 5s, every: 10ms, bytes: 8000}]
+assert: [{metric: time to durable p100, below: 1s}]`), Options{Checker: "assertions"})
+	requireMatch(t, r.Cause, `by the send buffers of host \d \(\d+ frames .* congestion window.* \d+ retransmissions .* uplink of 50 Mbit/s is busy for \d %`)
+}
+
 // TestAFaultIsNoCauseOfAMissedDeadline has nodes that stop sending operations during a partition, for which the deadline allows.
 func TestAFaultIsNoCauseOfAMissedDeadline(t *testing.T) {
 	p := planOf(t, strings.Replace(bobCutOff, "end: 8s", "end: 20s", 1)+"steps: [{at: 5s, by: ann, do: graph_create, with: {type: note}}]")

@@ -15,7 +15,7 @@ import (
 )
 
 // This file says where the time of a wait went. Each moment counts for the first obstacle that applies: a host that is down, a fault,
-// a full link, a backlog, and the lack of a connection. What is left is reported as such, with the input that ended it, since the
+// a full link, a backlog in send buffers or on its way, and the lack of a connection. What is left is reported as such, with the input that ended it, since the
 // facts do not say why a node chose to wait.
 
 // longWait is the length from which a wait is accounted for.
@@ -27,6 +27,7 @@ type obstacleKind uint8
 const (
 	byFault obstacleKind = iota // or by a host that is down
 	byLink
+	bySendBuffers
 	byBacklog
 	byDisconnection
 	byNothingKnown
@@ -37,7 +38,7 @@ type obstacle struct {
 	kind  obstacleKind
 	text  string // equal for the same obstacle in different waits
 	times intervals
-	link  linkload.Link // of byLink
+	link  linkload.Link // of byLink and bySendBuffers
 }
 
 // accountedWait is a wait whose time is divided among obstacles.
@@ -52,7 +53,7 @@ func (w *storyBuilder) account(x wait) accountedWait {
 	a := accountedWait{wait: x, backlog: w.findBacklog(x)}
 	candidates := append(w.findStops(x), w.findFullLinks(x)...)
 	if a.backlog != nil {
-		candidates = append(candidates, obstacle{kind: byBacklog, text: "the backlog", times: a.backlog.moving})
+		candidates = append(candidates, w.findSendBuffers(x), obstacle{kind: byBacklog, text: "the backlog", times: a.backlog.moving})
 	}
 	rest := intervals{x.interval}
 	if x.needsConnection() {

@@ -126,7 +126,7 @@ func (w *storyBuilder) addEndOfWait(x wait) {
 	}
 	l := Line{At: x.end, Host: host, Text: "handles " + w.describeInput(x.step), step: x.step, order: 2, context: true}
 	if x.kind == waitUnsent || x.kind == waitUnasked {
-		l.Text = fmt.Sprintf("sends %s to %s while handling %s", shortID(x.op), w.peer(x.to), w.describeInput(x.step))
+		l.Text = fmt.Sprintf("sends %s to %s after a wait of %s, while handling %s", shortID(x.op), w.peer(x.to), span(x.length()), w.describeInput(x.step))
 	}
 	if from := w.t.steps[x.step].from; from >= 0 {
 		l.From = []sim.HostID{w.t.hostOf(from)}

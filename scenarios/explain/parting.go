@@ -126,21 +126,24 @@ func (w *storyBuilder) describeEnd(c *connection) string {
 }
 
 // unansweredAt returns the latest packet that a host sent before some step and that the peer answered in the step that received it, if
-// that answer had not arrived by then.
+// that answer had not arrived by then. Of several in one step, it returns the first.
 func (t *trace) unansweredAt(host sim.HostID, before int32) (request, answer *exchangedPacket) {
 	for _, p := range slices.Backward(t.exchanged) {
 		if p.from != host || !p.reliable || p.sentIn >= before {
 			continue
+		}
+		if request != nil && p.sentIn != request.sentIn {
+			break
 		}
 		back, isAnswered := firstMatch(t.exchanged, func(back *exchangedPacket) bool { return back.sentIn == p.arrivedIn })
 		if isAnswered && back.arrived <= t.timeOf(before) {
 			break
 		}
 		if isAnswered {
-			return p, back
+			request, answer = p, back
 		}
 	}
-	return nil, nil
+	return request, answer
 }
 
 // addSilence adds the first packet to the host of a parting that was lost since it last heard from its peer, and describes that silence.

@@ -166,7 +166,7 @@ func (w *storyBuilder) describeRest(x wait) string {
 	case x.step < 0:
 		return "no known obstacle"
 	}
-	return "no known obstacle, until " + w.describeInput(x.step)
+	return "no known obstacle (the wait ends with " + w.describeInput(x.step) + ")"
 }
 
 // describeWait says what is waited for.

@@ -69,15 +69,21 @@ func TestCIPageLeadsToExplanations(t *testing.T) {
 
 	pagetest.WantTexts(t, page, ".summary", "3 findings in 5 runs.")
 	slices.SortFunc(mutants, func(a, b search.Mutant) int { return strings.Compare(a.CaughtBy, b.CaughtBy) })
-	for i, m := range mutants {
+	var records []*results.Record
+	var cases search.CaseTally // a plan may also violate the property of another finding
+	for _, m := range mutants {
 		record, err := results.Load(filepath.Join(work.dir, m.Scenario))
 		if err != nil {
 			t.Fatal(err)
 		}
-		verdict, _ := record.Failure(m.CaughtBy)
+		records = append(records, record)
+		cases.Add(search.CasesOf(record))
+	}
+	for i, m := range mutants {
+		verdict, _ := records[i].Failure(m.CaughtBy)
 		finding, property := fmt.Sprint("#finding-", i+1), verdict.FirstViolation().Property
 		pagetest.WantTexts(t, page, finding+" summary b", property)
-		pagetest.WantTexts(t, page, finding+" .frequency", "1 of 5 runs")
+		pagetest.WantTexts(t, page, finding+" .frequency", fmt.Sprintf("%d of 5 runs", cases[property].FailedRuns))
 		pagetest.WantTexts(t, page, finding+" .message", unwrapped(strings.TrimPrefix(verdict.Why, property+": ")))
 		replay := strings.Fields(pagetest.Texts(t, page, finding+" .commands code")[0])
 		wantAll(t, work.run(exitPass, binary, replay[1:]...), property, "digest and verdicts as recorded")

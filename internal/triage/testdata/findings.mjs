@@ -21,7 +21,7 @@ await withPage(file, async page => {
     await screenshot(page, `triage-${checker}`);
 
     const property = await finding.locator('summary b').textContent();
-    assert.ok((await story.textContent()).startsWith(`fails   ${property}: `), `the explanation is not that of ${property}`);
+    assert.match(await story.textContent(), new RegExp(`^fails   ${property}: `, 'm'), `the explanation is not that of ${property}`);
     assert.match(await story.textContent(), new RegExp(`fails the ${checker} check`));
     assert.match(await finding.locator('.commands').textContent(), /lgos-sim replay .*plan\.yaml/);
     const plan = await finding.getByRole('link', {name: 'plan', exact: true}).evaluate(link => link.href);

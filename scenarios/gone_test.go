@@ -3,6 +3,7 @@ package scenarios_test
 import (
 	"fmt"
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -42,6 +43,8 @@ func TestGone(t *testing.T) {
 	typeOver := func(at int) string {
 		return fmt.Sprintf("by: bob, do: apply_block_op, with: {document: $d, block: $v.blocks.1.block, op: type, at: %d, length: %d, text: x}", at, 37-at)
 	}
+	inTwoSpaces := strings.NewReplacer("spaces: [club]", "spaces: [club, office]", "role:", "all: true, role:")
+	elsewhere := "by: bob, space: office, do: create_goal, with: {title: my password is hunter2}"
 	for _, c := range []struct{ name, story, want string }{
 		{"without checkpoints", goneStory(0, short, channel, send, remove), "gone/no-checkpoints"},
 		{"with one beacon", goneStory(1, short+", sealed: shared", channel, send, remove), checked},
@@ -56,6 +59,7 @@ func TestGone(t *testing.T) {
 		{"a long retention", goneStory(1, "retention: 1h", channel, send, remove), "not yet due"},
 		{"erased on request", goneStory(1, "retention: 1h", channel, send, remove, "by: bob, do: erase_text, with: {element: $m}"), checked},
 		{"copied", goneStory(1, short, channel, send, "by: cat, do: create_goal, with: {title: my password is hunter2}", remove), "a user has copied it"},
+		{"copied to another space", inTwoSpaces.Replace(goneStory(1, short, channel, send, elsewhere, remove)), checked},
 		{"with its channel", goneStory(1, short, channel, send, "by: ann, do: graph_delete, with: {element: $c}"), checked},
 	} {
 		t.Run(c.name, func(t *testing.T) {

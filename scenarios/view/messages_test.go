@@ -3,8 +3,8 @@ package view
 import (
 	"bytes"
 	"fmt"
-	"math/bits"
 	"maps"
+	"math/bits"
 	"slices"
 	"strings"
 	"testing"

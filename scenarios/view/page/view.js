@@ -159,7 +159,7 @@ async function openAtCause() {
   if (step) panels.fitCause(step);
   const {at, host, key} = step ?? first;
   await show(key ? {host, event: key} : {at: instant(at), host: host || undefined});
-  document.querySelector('.story .marked[aria-current]')?.scrollIntoView({block: 'nearest'});
+  document.querySelector('#story .root, .story .marked[aria-current]')?.scrollIntoView({block: 'nearest'}); // the cause's sentence comes first
 }
 
 // outcome labels a verdict, with the scenario's expectations weighed in.

@@ -94,7 +94,8 @@ steps:
 		t.Error("the explanation has what it cannot know to matter")
 	}
 	p.Scenario.About = shrunk.About("steps: wrong")
-	requireMatch(t, explanation(t, p, Options{}), `partition .* from \d \(bob\).* \(bob\) receives the client request create_channel \{name: "hall"\}`)
+	requireMatch(t, explanation(t, p, Options{}), `partition .* from \d \(bob\).* \(bob\) receives the client request create_channel \{name: "hall"\}`+
+		`.* \(ann\) applies operation \w+ \(create_channel\)`)
 }
 
 // givesUp drops the packets that match, from some time on.

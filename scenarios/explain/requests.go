@@ -99,6 +99,7 @@ func (w *storyBuilder) addPlanRequests() {
 	room = min(room, len(left))
 	for _, r := range left[:room] {
 		w.involve(r.host)
+		w.lines = slices.DeleteFunc(w.lines, func(l Line) bool { return l.step == r.step && l.isLink })
 		w.addCause(w.requestLine(r))
 	}
 	if rest := left[room:]; len(rest) > 0 {

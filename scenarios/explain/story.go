@@ -32,6 +32,7 @@ type Line struct {
 
 	request   *clientRequest // that the line describes
 	context   bool           // background that is never marked as the wrong step
+	isLink    bool           // it only joins two steps of a causal chain, so a fuller line for its step replaces it
 	isGuess   bool           // it is marked only as the last step before a sample, and is not at the failing host
 	isCrash   bool           // the line is about a crash, and its step is only the last one before that
 	via       []sim.HostID   // the relays between From and Host
@@ -193,6 +194,9 @@ func (w *storyBuilder) complete(r *Report) {
 	if w.x.shrunkFor != "" {
 		w.addPlanRequests()
 	}
+	if w.x.shrunkFor != "" && !w.hasOutsideCause() {
+		w.addEffectsOfWrites()
+	}
 	w.addCrashes()
 	r.conclusions = w.conclusions
 	r.legend = w.x.hosts.legend(netsim.Hosts(w.hosts...))
@@ -307,7 +311,7 @@ func (w *storyBuilder) addCausalChain(i int32) {
 		w.involve(h)
 		if p.from < 0 {
 			if i != w.wrong {
-				w.add(Line{At: time.Duration(p.at), Host: h, Text: effect + " while handling " + w.describeInput(i), step: i, rank: 1})
+				w.add(Line{At: time.Duration(p.at), Host: h, Text: effect + " while handling " + w.describeInput(i), step: i, rank: 1, isLink: true})
 			}
 			if p.origin < 0 {
 				return

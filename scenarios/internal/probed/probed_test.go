@@ -140,6 +140,26 @@ func TestBlocksOfWantedSteps(t *testing.T) {
 	}
 }
 
+// panicker sets a flag, and then panics.
+type panicker struct{ flagger }
+
+func (p panicker) Step(step.Now, step.Input, *step.Effects) {
+	p.flags[1] = 1
+	panic("out of order")
+}
+
+func TestBlocksOfAStepThatPanics(t *testing.T) {
+	r := &recorder{flags: make([]byte, 2), samples: make([]*sample, 2), wanted: []int{0}, inSteps: make([][]int, 1)}
+	process := r.WatchSeats([]sim.Seat{{New: func(uint32) sim.Process { return panicker{flagger{r.flags}} }}})[0].New(1)
+	defer func() {
+		if x := recover(); x == nil || !reflect.DeepEqual(r.inSteps, [][]int{{1}}) {
+			t.Errorf("want a panic and block 1, got %v and %v", x, r.inSteps)
+		}
+	}()
+	r.Observe(&sim.Event{Host: 1})
+	process.Step(step.Now{}, &step.Timer{}, &step.Effects{})
+}
+
 func TestSampleIsEven(t *testing.T) {
 	s := sample{stride: 1}
 	for i := range 1000 {

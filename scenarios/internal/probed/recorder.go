@@ -150,13 +150,17 @@ func (p *watchedProcess) Step(now step.Now, in step.Input, out *step.Effects) {
 	if !boots { // the creation of a process belongs to its boot
 		r.collect(nil)
 	}
-	p.Process.Step(now, in, out)
-	r.noteWantedStep(p.host)
+	p.step(now, in, out)
 	if !p.honest || bytes.IndexByte(r.flags, 1) < 0 {
 		return
 	}
 	m := r.input
 	r.collect(&m)
+}
+
+func (p *watchedProcess) step(now step.Now, in step.Input, out *step.Effects) {
+	defer p.recorder.noteWantedStep(p.host) // also if the step panics
+	p.Process.Step(now, in, out)
 }
 
 func (p *watchedProcess) Load(disk []step.Record) {

@@ -218,8 +218,7 @@ func (w *storyBuilder) findDurabilityPath() *criticalPath {
 	var request *mark
 	if answer := t.steps[write.durableStep].from; answer >= 0 {
 		request = w.firstMark(func(m *mark) bool {
-			asks := m.n == 1 || m.class == "ask"
-			return m.what == markReceived && m.op == 0 && asks && m.host == t.hostOf(answer) && m.peer == write.host && m.step <= answer
+			return m.what == markReceived && m.op == 0 && m.asksToStore() && m.host == t.hostOf(answer) && m.peer == write.host && m.step <= answer
 		})
 	}
 	if request == nil || t.steps[request.step].from < 0 {

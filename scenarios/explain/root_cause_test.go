@@ -133,6 +133,18 @@ func TestWhereTheTimeWent(t *testing.T) {
 	}
 }
 
+func TestAWriteWaitsForBeaconsThatAreDown(t *testing.T) {
+	p := planOf(t, `
+duration: 12s
+groups: [{name: ann, count: 1, role: owner}, {name: beacons, count: 3, beacon: true}]
+placements: [{space: project, on: [beacons]}]
+faults: [{kind: power-loss, groups: [beacons], begin: 3s, end: 11s, restart: {least: 8s}}]
+steps: [{at: 3200ms, by: ann, do: graph_create, with: {type: note}, reply: any}]`)
+	mute := givesUp{drops: func(b []byte) bool { return wire.Class(b) == wire.ClassAnswer }}
+	r := reportOf(t, p, Options{Checker: "durability/eventual-durability", Set: mute.settings()})
+	requireMatch(t, r.Text(), `wait .* waits for others to store .* s by hosts \d, \d and \d being down`)
+}
+
 // TestALossyPathIsNoFullLink has a backlog whose congestion windows stay small.
 func TestALossyPathIsNoFullLink(t *testing.T) {
 	r := reportOf(t, planOf(t, `

@@ -149,6 +149,9 @@ type mark struct {
 	delivered bool // for markSent: the packet arrived
 }
 
+// asksToStore reports whether the mark's packet requests a receipt, or is a request to a beacon.
+func (m *mark) asksToStore() bool { return m.n == 1 || m.class == "ask" }
+
 // The kinds of marks. A mark for a note has the note's kind instead.
 const (
 	markReply    = "replied"

@@ -88,6 +88,9 @@ func (w *storyBuilder) findStops(x wait) (stops []obstacle) {
 			stops = append(stops, obstacle{kind: byFault, text: hostName(h) + " being down", times: w.t.downtime(h)})
 		}
 	}
+	if x.kind == waitUnasked && x.to == 0 {
+		stops = append(stops, w.findAskedDown(x))
+	}
 	for i := range w.x.rec.Faults {
 		f := &w.x.rec.Faults[i]
 		if !x.isHeldUpBy(f) {
@@ -100,6 +103,25 @@ func (w *storyBuilder) findStops(x wait) (stops []obstacle) {
 		stops = append(stops, obstacle{kind: byFault, text: "the fault " + f.Kind, times: intervals{window}})
 	}
 	return stops
+}
+
+// findAskedDown returns the times at which all hosts are down to which the author ever sends a write that does not become durable.
+func (w *storyBuilder) findAskedDown(x wait) obstacle {
+	asked := map[sim.HostID]bool{}
+	for _, m := range w.t.marks {
+		if m.op == 0 && m.what == markSent && m.host == x.from && m.asksToStore() {
+			asked[m.peer] = true
+		}
+	}
+	whole := intervals{x.interval}
+	o := obstacle{kind: byFault, text: listed(sortedHosts(asked)) + " being down"}
+	if len(asked) > 0 {
+		o.times = whole
+	}
+	for h := range asked {
+		o.times = o.times.without(whole.without(w.t.downtime(h)))
+	}
+	return o
 }
 
 // isHeldUpBy reports whether a fault is of a kind that delays the wait, and applies to its hosts.

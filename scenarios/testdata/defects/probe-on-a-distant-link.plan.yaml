@@ -52,10 +52,6 @@ scenario:
       why: shrunk to what makes overlay fail
   durable_why: the plan was shrunk for another failure
   searchable: true
-  charters:
-    - space: project
-      sealed: joined
-      retention: 1m0s
 plan: |
   calm 3s
   end 3m42.190424883s

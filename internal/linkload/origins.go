@@ -3,6 +3,7 @@ package linkload
 import (
 	"bytes"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -14,6 +15,12 @@ import (
 // Its user must be a checker that sees each event at once, and must call Take for each sim.OnPacket.
 type Origins struct {
 	*Recorder
+	arrivals Arrivals
+}
+
+// Arrivals is a sim.LinkObserver that only knows the origins of packets, and so keeps nothing of those that were delivered. It has
+// the same rules for its user as Origins. Its zero value is ready to use.
+type Arrivals struct {
 	waiting map[route][]waitingMessage // those that have reached a downlink, in their order
 }
 
@@ -27,44 +34,65 @@ type waitingMessage struct {
 }
 
 // NewOrigins returns an observer for one run.
-func NewOrigins() *Origins { return &Origins{Recorder: New(), waiting: map[route][]waitingMessage{}} }
+func NewOrigins() *Origins { return &Origins{Recorder: New()} }
 
 // Passed records a packet on a link.
 func (o *Origins) Passed(p sim.LinkPassage) {
 	o.Recorder.Passed(p)
-	if p.Downlink && p.Serial > 0 {
-		r := route{p.From, p.To}
-		o.waiting[r] = append(o.waiting[r], waitingMessage{p.Serial, p.Conn, p.Channel, p.Bytes})
-	}
+	o.arrivals.Passed(p)
 }
 
 // Lost records a loss.
 func (o *Origins) Lost(l sim.PacketLoss) {
 	o.Recorder.Lost(l)
+	o.arrivals.Lost(l)
+}
+
+// Take is Arrivals.Take.
+func (o *Origins) Take(e *sim.Event) (serial uint32) { return o.arrivals.Take(e) }
+
+func (*Arrivals) Start(*sim.Config)        {}
+func (*Arrivals) FaultActed(time.Duration) {}
+func (*Arrivals) Sent(sim.LinkMessage)     {}
+func (*Arrivals) Ended(sim.ConnEnd)        {}
+
+// Passed notes a message that has reached a downlink.
+func (a *Arrivals) Passed(p sim.LinkPassage) {
+	if a.waiting == nil {
+		a.waiting = map[route][]waitingMessage{}
+	}
+	if p.Downlink && p.Serial > 0 {
+		r := route{p.From, p.To}
+		a.waiting[r] = append(a.waiting[r], waitingMessage{p.Serial, p.Conn, p.Channel, p.Bytes})
+	}
+}
+
+// Lost forgets a message that its receiver does not get.
+func (a *Arrivals) Lost(l sim.PacketLoss) {
 	if l.Cause == sim.LostHostDown || l.Cause == sim.LostConnClosed {
-		o.remove(route{l.From, l.To}, func(m waitingMessage) bool { return m.serial == l.Serial })
+		a.remove(route{l.From, l.To}, func(m waitingMessage) bool { return m.serial == l.Serial })
 	}
 }
 
 // Take returns the serial number, at e.Key.Src, of the send whose packet an event delivers. It returns 0 if there is none.
-func (o *Origins) Take(e *sim.Event) (serial uint32) {
+func (a *Arrivals) Take(e *sim.Event) (serial uint32) {
 	p := e.Input.(*step.Packet)
-	return o.remove(route{e.Key.Src, e.Host}, func(m waitingMessage) bool {
+	return a.remove(route{e.Key.Src, e.Host}, func(m waitingMessage) bool {
 		return m.conn == p.Conn && m.channel == p.Channel && bytes.Equal(m.bytes, p.Bytes)
 	})
 }
 
 // remove takes the first message that matches from those that wait, and returns its serial number, or 0.
-func (o *Origins) remove(r route, matches func(waitingMessage) bool) uint32 {
-	list := o.waiting[r]
+func (a *Arrivals) remove(r route, matches func(waitingMessage) bool) uint32 {
+	list := a.waiting[r]
 	i := slices.IndexFunc(list, matches)
 	if i < 0 {
 		return 0
 	}
 	serial := list[i].serial
-	o.waiting[r] = slices.Delete(list, i, i+1)
+	a.waiting[r] = slices.Delete(list, i, i+1)
 	if len(list) == 1 {
-		delete(o.waiting, r)
+		delete(a.waiting, r)
 	}
 	return serial
 }

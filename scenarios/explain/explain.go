@@ -90,9 +90,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	x := &explainer{opts: opts}
 	opts.Say("running again with a trace")
 	t := newTrace(&subject{})
-	set := opts.Set
-	set.Observe = t
-	o, err := first(set)
+	o, err := first(t.observing(opts.Set))
 	if err != nil {
 		return nil, err
 	}
@@ -165,12 +163,10 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 
 // follow repeats the run with a trace that knows its subject. It also records the links, if that needs them.
 func (x *explainer) follow(t *trace) error {
-	recording := *x
 	if t.subject.needsLinks() {
-		x.links = linkload.New()
-		recording.opts.Set.Links = x.links
+		x.links = t.packets.recordLinks()
 	}
-	_, err := recording.rerun(t, x.samplesFor(t.subject), nil)
+	_, err := x.rerun(t, x.samplesFor(t.subject), nil)
 	return err
 }
 
@@ -304,6 +300,9 @@ func (x *explainer) rerun(observe sim.Checker, samples []time.Duration, luck *si
 func (x *explainer) run(p *scenarios.PlanFile, observe sim.Checker, luck *sim.Perturb) (*scenarios.Outcome, error) {
 	set := x.opts.Set
 	set.Observe, set.LuckAt = observe, luck
+	if t, isTrace := observe.(*trace); isTrace {
+		set = t.observing(set)
+	}
 	o, err := p.Run(set)
 	if err == nil && o.Record.Cut != "" && x.rec.Cut == "" && o.Record.Broke == "" {
 		return nil, fmt.Errorf("a run was cut short: %s", o.Record.Cut)

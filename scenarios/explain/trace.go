@@ -9,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
 	"github.com/lifegraph-os/lgos-sim/internal/idname"
-	"github.com/lifegraph-os/lgos-sim/internal/packetmatch"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -25,7 +24,7 @@ type trace struct {
 
 	steps            []stepRecord
 	hosts            []hostState
-	packets          *packetmatch.Matcher[sentPacket]
+	packets          packetsInFlight
 	authored         map[op.ID]authoredOp
 	order            []op.ID // keys of written, in the order of signing
 	applied          []appliedOp
@@ -168,7 +167,7 @@ const (
 )
 
 func newTrace(s *subject) *trace {
-	return &trace{subject: s, packets: packetmatch.New[sentPacket](), authored: map[op.ID]authoredOp{},
+	return &trace{subject: s, packets: newPacketsInFlight(), authored: map[op.ID]authoredOp{},
 		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{},
 		state: hostSamples{ofSenders: map[sim.HostID][]queueSample{}},
 		names: []string{""}, nameIDs: map[string]uint16{}, histories: map[sim.HostID]map[op.ID]opHistory{}, decoded: map[op.ID]*op.Operation{}}
@@ -179,7 +178,7 @@ func (t *trace) Verdict(sim.End) sim.Verdict { return sim.Verdict{Checked: len(t
 func (t *trace) Wants() sim.Kinds {
 	const inputs = sim.OnBoot | sim.OnConnUp | sim.OnConnDown | sim.OnPacket | sim.OnDrained | sim.OnTimer | sim.OnRequest | sim.OnCommitted | sim.OnLoaded | sim.OnJobDone |
 		sim.OnDescribed
-	return inputs | packetmatch.Kinds | sim.OnSend | sim.OnCommit | sim.OnRead | sim.OnRun | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
+	return inputs | sim.OnDial | sim.OnClose | sim.OnSend | sim.OnCommit | sim.OnRead | sim.OnRun | sim.OnReply | sim.OnNote | sim.OnCrash | sim.OnPanic
 }
 
 // size returns the memory of the trace in bytes.
@@ -189,13 +188,13 @@ func (t *trace) size() int {
 
 // Observe records an event.
 func (t *trace) Observe(e *sim.Event) {
+	t.packets.observe(e)
 	if e = t.frames.Whole(e); e == nil {
 		return
 	}
 	for int(e.Host) >= len(t.hosts) {
 		t.hosts = append(t.hosts, hostState{last: -1, begun: map[workID]int32{}})
 	}
-	t.packets.Track(e)
 	h := &t.hosts[e.Host]
 	at := h.boot + e.SinceBoot() // an effect happens when the host has finished it, not at the time of the step's input
 	switch e.Kind {
@@ -310,7 +309,7 @@ func (t *trace) onSend(h *hostState, e *sim.Event, at time.Duration, x *step.Sen
 	}
 	first := len(t.marks)
 	t.markPacket(mark{what: markSent, at: at, step: h.last, host: e.Host, peer: h.peers[x.Conn]}, x.Bytes)
-	t.packets.Sent(e, sentPacket{at: at, step: h.last, send: int32(e.Index), mark: first, n: len(t.marks) - first,
+	t.packets.keep(e, sentPacket{at: at, step: h.last, send: int32(e.Index), mark: first, n: len(t.marks) - first,
 		exchanged: t.keepExchanged(h, e.Host, at, x)})
 }
 
@@ -318,7 +317,7 @@ func (t *trace) onSend(h *hostState, e *sim.Event, at time.Duration, x *step.Sen
 // last fragment.
 func (t *trace) onPacket(e *sim.Event, r *stepRecord, i int32, b []byte) {
 	r.content = uint16(e.MessageHash)
-	if sent, found := t.packets.Arrived(e); found {
+	if sent, found := t.packets.take(e); found {
 		r.from, r.sent = sent.step, int64(sent.at)
 		if kind := t.byzantineActionIn(sent.step, sent.send); kind != "" {
 			t.byzantineInputs[i] = kind

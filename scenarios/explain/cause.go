@@ -13,8 +13,8 @@ import (
 )
 
 // The cause is one sentence that has only facts of the run. It is the first of these that exists: the end of the last link to a host that
-// is left apart; the loss of an operation that cannot be had again; the obstacle that takes most of a delay; the step that the story
-// marks; the longest wait. If none exists, the report has no cause.
+// is left apart; the loss of an operation that cannot be had again; the parts of an unserved request's wait; the obstacle that takes
+// most of a delay; the step that the story marks; the longest wait. If none exists, the report has no cause.
 
 // delay is a critical path whose long waits are accounted for.
 type delay struct {
@@ -38,7 +38,7 @@ func (w *storyBuilder) accountForDelay() *delay {
 	}
 	for _, a := range d.long {
 		for _, o := range a.obstacles {
-			d.add(o, isScripted(w.s.checker))
+			d.add(o, isScripted(w.s.checker) || w.unserved != nil)
 		}
 	}
 	slices.SortStableFunc(d.sums, func(a, b obstacle) int { return cmp.Compare(b.times.length(), a.times.length()) })
@@ -46,6 +46,7 @@ func (w *storyBuilder) accountForDelay() *delay {
 }
 
 // add adds an obstacle to the sums. A checker's deadline allows for faults, so only a scenario's own bound can fail by one.
+// The wait of an unserved request is accounted for as a whole.
 func (d *delay) add(o obstacle, faultsCount bool) {
 	if o.kind == byFault && !faultsCount {
 		d.total -= o.times.length()
@@ -141,6 +142,8 @@ func (w *storyBuilder) nameCause() {
 	isLateArrival := !marked.Lacks && w.delay != nil && len(w.delay.sums) > 0 && !w.s.isMissing()
 	switch main := w.delay.mainObstacle(); {
 	case w.cause != "" || w.x.opts.Parted != nil:
+	case w.unserved != nil:
+		w.blameWaitOfRequest()
 	case main != nil:
 		w.blameObstacle(main)
 	case marked.isGuess:

@@ -18,13 +18,17 @@ import (
 type waitKind uint8
 
 const (
-	waitUnsent  waitKind = iota // from has the operation, and has not sent it to the other host
-	waitTransit                 // a packet is on its way between the hosts
-	waitLacking                 // to lacks the operation to the end; from holds it, or is 0
-	waitUnasked                 // the author has not asked the host whose answer makes its write durable; to is 0 if none does
-	waitDisk                    // a commit or a read of from is in progress
-	waitJob                     // a job of from is running
-	waitIdle                    // from does nothing towards it until an input that has no earlier cause, such as a timer
+	waitUnsent      waitKind = iota // from has the operation, and has not sent it to the other host
+	waitTransit                     // a packet is on its way between the hosts
+	waitLacking                     // to lacks the operation to the end; from holds it, or is 0
+	waitUnasked                     // the author has not asked the host whose answer makes its write durable; to is 0 if none does
+	waitUndelivered                 // a frame for an unserved request has been sent, and does not arrive
+	waitUnreached                   // from dials a host that could serve its request in vain
+	waitUnanswered                  // from has received a question of the other host, and has sent no answer
+	waitUnrequested                 // from has an unserved request, and waits for no peer
+	waitDisk                        // a commit or a read of from is in progress
+	waitJob                         // a job of from is running
+	waitIdle                        // from does nothing towards it until an input that has no earlier cause, such as a timer
 )
 
 // wait is one part of a critical path.
@@ -33,7 +37,8 @@ type wait struct {
 	kind     waitKind
 	op       op.ID // zero if the wait is not for an operation's way
 	from, to sim.HostID
-	step     int32 // that ends it, or -1
+	step     int32  // that ends it, or -1
+	question string // the name of the unanswered frame, in the path of an unserved request
 }
 
 // criticalPath holds the waits between the beginning of some work and its end, or its deadline.
@@ -69,7 +74,7 @@ func (s *subject) awaitsOperation() bool {
 
 // needsLinks reports whether the violation is about a delay or a lost connection.
 func (s *subject) needsLinks() bool {
-	return s.delivery != nil || s.parting != nil || s.slowWrite != nil || s.slowest != nil || s.symptom == results.SlowReply
+	return s.delivery != nil || s.unserved != nil || s.parting != nil || s.slowWrite != nil || s.slowest != nil || s.symptom == results.SlowReply
 }
 
 // findRoot looks in the first trace for what the second must also follow: the ancestor that an operation waits for, or the hosts that parted.
@@ -77,6 +82,10 @@ func (s *subject) findRoot(t *trace, view sim.View) {
 	s.parting = s.findParting(t)
 	if s.parting != nil {
 		s.watch = s.hosts[0]
+	}
+	s.unserved = s.findUnserved(t)
+	if s.unserved != nil && len(s.ops) == 0 {
+		s.followPrivateTask(t)
 	}
 	if s.slowWrite != nil || !s.awaitsOperation() {
 		return
@@ -135,8 +144,8 @@ func (p *criticalPath) followApplication(t *trace, view sim.View, id op.ID, appl
 			return
 		}
 		sender, sent := t.hostOf(input.from), time.Duration(input.sent)
-		p.add(wait{interval{sent, t.timeOf(applied)}, waitTransit, id, sender, host, applied})
-		unsent := wait{interval{p.since, sent}, waitUnsent, id, sender, host, input.from}
+		p.add(wait{interval: interval{sent, t.timeOf(applied)}, kind: waitTransit, op: id, from: sender, to: host, step: applied})
+		unsent := wait{interval: interval{p.since, sent}, kind: waitUnsent, op: id, from: sender, to: host, step: input.from}
 		atSender := t.historiesAt(sender)[id].between(0, input.from+1)
 		if signed, known := t.authored[id]; known && signed.host == sender {
 			p.addAfterSaving(t, unsent, signed, atSender.first(step.NoteSaved))
@@ -159,13 +168,13 @@ func (p *criticalPath) addAfterSaving(t *trace, w wait, signed authoredOp, saved
 		w.begin = min(t.timeOf(saved), w.end)
 	}
 	p.add(w)
-	p.add(wait{interval{signed.at, w.begin}, waitDisk, w.op, signed.host, 0, saved})
+	p.add(wait{interval: interval{signed.at, w.begin}, kind: waitDisk, op: w.op, from: signed.host, step: saved})
 }
 
 // followLack adds the wait of a host that lacks an operation at the end, unless a loss explains that.
 func (p *criticalPath) followLack(t *trace, view sim.View, id op.ID, host sim.HostID, end time.Duration) {
 	p.loss = t.findLoss(id, host, end)
-	w := wait{interval{t.authored[id].at, end}, waitLacking, id, 0, host, -1}
+	w := wait{interval: interval{t.authored[id].at, end}, kind: waitLacking, op: id, to: host, step: -1}
 	longest := time.Duration(-1)
 	for _, holder := range t.findHolders(id, end).keeping {
 		apart := intervals{w.interval}.without(t.connected(host, holder))
@@ -212,7 +221,7 @@ func (w *storyBuilder) findDurabilityPath() *criticalPath {
 	p := &criticalPath{since: signed.at}
 	saved := t.historiesAt(write.host)[id].first(step.NoteSaved)
 	if write.durable == 0 {
-		p.addAfterSaving(t, wait{interval{0, write.deadline}, waitUnasked, id, write.host, 0, -1}, signed, saved)
+		p.addAfterSaving(t, wait{interval: interval{0, write.deadline}, kind: waitUnasked, op: id, from: write.host, step: -1}, signed, saved)
 		return p
 	}
 	var request *mark
@@ -229,8 +238,8 @@ func (w *storyBuilder) findDurabilityPath() *criticalPath {
 	p.followStep(t, write.durableStep)
 	p.since = signed.at
 	arrival := &t.steps[request.step]
-	p.add(wait{interval{time.Duration(arrival.sent), request.at}, waitTransit, id, write.host, request.host, request.step})
-	p.addAfterSaving(t, wait{interval{0, time.Duration(arrival.sent)}, waitUnasked, id, write.host, request.host, arrival.from}, signed, saved)
+	p.add(wait{interval: interval{time.Duration(arrival.sent), request.at}, kind: waitTransit, op: id, from: write.host, to: request.host, step: request.step})
+	p.addAfterSaving(t, wait{interval: interval{0, time.Duration(arrival.sent)}, kind: waitUnasked, op: id, from: write.host, to: request.host, step: arrival.from}, signed, saved)
 	return p
 }
 
@@ -254,6 +263,8 @@ func (w *storyBuilder) findCriticalPath() *criticalPath {
 		return w.findDurabilityPath()
 	case s.delivery != nil:
 		return s.delivery
+	case s.unserved != nil:
+		return w.findUnservedPath()
 	case s.symptom == results.SlowReply || s.slowest != nil && !s.awaitsSpread():
 		return w.findReplyPath()
 	}

@@ -124,6 +124,9 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	}
 	x.chooseWatched(s, t, wrong)
 	s.findRoot(t, x.view)
+	if x.external || opts.Parted != nil { // only LGOS's replies and frames say what became of a request
+		s.unserved = nil
+	}
 	if s.known() || s.watch != 0 {
 		opts.Say("running again to follow the first violation of " + s.checker)
 		r.Memory = t.size()

@@ -21,12 +21,15 @@ const (
 // findFullLinks returns the links of a wait's hosts that were full in it, the one that was so for longest first. The links against the
 // packet's direction count too, since they carry the requests for it and the acknowledgements.
 func (w *storyBuilder) findFullLinks(x wait) (full []obstacle) {
-	if w.x.links == nil || !x.usesNetwork() {
+	if w.x.links == nil || !x.usesNetwork() && x.kind != waitUnanswered {
 		return nil
 	}
 	links := []linkload.Link{
 		{Host: x.from, Direction: linkload.Up}, {Host: x.to, Direction: linkload.Down},
 		{Host: x.from, Direction: linkload.Down}, {Host: x.to, Direction: linkload.Up},
+	}
+	if x.kind == waitUnanswered { // the question has arrived, so only the answer's own link can keep it back
+		links = links[:1]
 	}
 	for _, l := range links {
 		times := w.fullTimes(l, x.interval)

@@ -74,7 +74,8 @@ type storyBuilder struct {
 	causes      int // lines that addCause added
 	conclusions []conclusion
 
-	delay    *delay // nil unless something came late or never
+	delay    *delay        // nil unless something came late or never
+	unserved *unservedPath // that of the delay, if it is an unserved request's
 	cause    string
 	root     int32 // the step that is marked in place of the wrong one, if rootName is set
 	rootName string
@@ -100,6 +101,11 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	}
 	if s.endsExternalRun() {
 		w.addLastInputs()
+		w.complete(r)
+		return
+	}
+	if w.waitsForPeer() {
+		w.addUnserved()
 		w.complete(r)
 		return
 	}
@@ -135,9 +141,10 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	w.complete(r)
 }
 
-// hasOutsideCause reports whether congestion or a loss explains a late or missing operation, whatever it says and whoever was asked for it.
+// hasOutsideCause reports whether congestion or a loss explains a late or missing operation, whatever it says and whoever was asked for it,
+// or whether a peer explains an unserved request.
 func (w *storyBuilder) hasOutsideCause() bool {
-	return w.delay.isCongested() || w.delay != nil && w.delay.loss != nil && w.isFinal(w.delay.loss)
+	return w.waitsForPeer() || w.delay.isCongested() || w.delay != nil && w.delay.loss != nil && w.isFinal(w.delay.loss)
 }
 
 // addOperations adds the course of the violation's operations, or of its private task.
@@ -186,7 +193,7 @@ func (w *storyBuilder) complete(r *Report) {
 	if w.delay != nil && w.delay.loss != nil {
 		w.addLoss(w.delay.loss)
 	}
-	if w.s.liveness && w.s.watch != 0 {
+	if w.s.liveness && w.s.watch != 0 && !w.waitsForPeer() {
 		w.addAttempts()
 		w.addFullQueues()
 	}

@@ -39,6 +39,7 @@ type subject struct {
 	lostWrite        bool              // an acknowledged write is missing at the end; the violation has the time of the acknowledgement
 	privateTask      bool              // ops[0] is no operation but a private task, of which only notes exist
 	delivery         *criticalPath     // of ops[0] to the first host, if it came late or never
+	unserved         *unservedRequest  // may be nil
 	parting          *parting          // how the first host came to be apart from the others; may be nil
 }
 

@@ -39,6 +39,8 @@ type trace struct {
 	connections    []*connection
 	neighbourships []*neighbourship
 	exchanged      []*exchangedPacket
+	requestFrames  []requestFrame // of subject.unserved
+	askedNumbers   map[askedNumber]bool
 	names          []string // of frames and timers; the first is empty
 	nameIDs        map[string]uint16
 
@@ -66,6 +68,9 @@ type clientRequest struct {
 	denial   step.DenialCode
 
 	durableStep int32
+
+	hasEnded, hasFailed bool
+	endStep             int32 // of the first reply that ends it
 }
 
 // stepRecord is one input that a host handled.
@@ -168,7 +173,7 @@ const (
 
 func newTrace(s *subject) *trace {
 	return &trace{subject: s, packets: newPacketsInFlight(), authored: map[op.ID]authoredOp{},
-		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{},
+		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{}, askedNumbers: map[askedNumber]bool{},
 		state: hostSamples{ofSenders: map[sim.HostID][]queueSample{}},
 		names: []string{""}, nameIDs: map[string]uint16{}, histories: map[sim.HostID]map[op.ID]opHistory{}, decoded: map[op.ID]*op.Operation{}}
 }

@@ -26,11 +26,12 @@ type neighbourship struct {
 	endStep int32
 }
 
-// exchangedPacket is a packet between the two hosts of subject.parting.
+// exchangedPacket is a packet between the two hosts of subject.parting, or one for subject.unserved.
 type exchangedPacket struct {
 	from, to          sim.HostID
 	kind              string
 	reliable          bool
+	serial            uint32
 	sent, arrived     time.Duration // arrived is never if it did not
 	sentIn, arrivedIn int32         // the steps
 }
@@ -119,13 +120,20 @@ func (t *trace) connected(host, peer sim.HostID) (open intervals) {
 	return open.merged()
 }
 
-// keepExchanged records a send between the hosts that parted. It returns nil for any other.
+// keepExchanged records a send between the hosts that parted, or one for the unserved request. It returns nil for any other.
 func (t *trace) keepExchanged(h *hostState, from sim.HostID, at time.Duration, x *step.Send) *exchangedPacket {
 	to, parting := h.peers[x.Conn], t.subject.parting
-	if parting == nil || !parting.isBetween(from, to) {
+	isBetweenParted := parting != nil && parting.isBetween(from, to)
+	if !isBetweenParted && t.subject.unserved == nil {
 		return nil
 	}
-	p := &exchangedPacket{from: from, to: to, kind: wire.KindName(x.Bytes), reliable: x.Channel == step.Reliable, sent: at, arrived: never, sentIn: h.last, arrivedIn: -1}
-	t.exchanged = append(t.exchanged, p)
-	return p
+	p := exchangedPacket{
+		from: from, to: to, kind: wire.KindName(x.Bytes), reliable: x.Channel == step.Reliable, serial: t.packets.serials[from],
+		sent: at, arrived: never, sentIn: h.last, arrivedIn: -1,
+	}
+	if !isBetweenParted {
+		return t.keepForRequest(p, x.Bytes)
+	}
+	t.exchanged = append(t.exchanged, &p)
+	return &p
 }

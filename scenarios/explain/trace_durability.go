@@ -20,6 +20,10 @@ func (t *trace) onReply(host sim.HostID, at time.Duration, r *step.Reply) {
 		if a.host != host || a.id != r.Request {
 			continue
 		}
+		if !a.hasEnded {
+			a.hasEnded, a.hasFailed = a.outcomeOf(r)
+			a.endStep = t.hosts[host].last
+		}
 		switch {
 		case r.Status == step.Accepted && a.accepted == 0:
 			var body struct {

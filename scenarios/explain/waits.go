@@ -75,10 +75,11 @@ func (w *storyBuilder) account(x wait) accountedWait {
 }
 
 // usesNetwork reports whether the wait ends with a packet.
-func (x wait) usesNetwork() bool { return x.kind <= waitUnasked }
+func (x wait) usesNetwork() bool { return x.kind <= waitUnreached }
 
 func (x wait) needsConnection() bool {
-	return x.usesNetwork() && x.kind != waitTransit && x.from != 0 && x.to != 0
+	sendsLater := x.usesNetwork() && x.kind != waitTransit || x.kind == waitUnanswered
+	return sendsLater && x.from != 0 && x.to != 0
 }
 
 // findStops returns the downtime of the wait's hosts, and the faults that can hold it up.
@@ -139,7 +140,7 @@ func (x wait) isHeldUpBy(f *results.Fault) bool {
 	case "frozen-tab", "sleep":
 		return onEither
 	case "stalled-disk":
-		return x.kind == waitDisk && onEither
+		return x.kind == waitDisk && onEither || x.kind == waitUnanswered && hosts.Has(x.from)
 	case "hidden-tab":
 		return x.kind == waitIdle && onEither
 	case "offline":
@@ -185,6 +186,8 @@ func (w *storyBuilder) describeRest(x wait) string {
 		return "the disk"
 	case x.kind == waitJob:
 		return "the job"
+	case x.kind == waitUnanswered:
+		return "no known obstacle at " + w.peer(x.from)
 	case x.step < 0:
 		return "no known obstacle"
 	}
@@ -216,6 +219,8 @@ func (w *storyBuilder) describeWait(x wait) string {
 		return fmt.Sprintf("%s waits for others to store %s", from, what)
 	case x.kind == waitUnasked:
 		return fmt.Sprintf("%s has saved %s, and has not yet sent the request to store it that %s answers", from, what, to)
+	case x.kind >= waitUndelivered && x.kind <= waitUnrequested:
+		return w.describeWaitOfRequest(x)
 	case x.kind == waitDisk:
 		return from + " waits for its disk"
 	case x.kind == waitJob:

@@ -195,7 +195,7 @@ func twoStrategies() TasksTable {
 	runs := []TasksRun{{Seed: 1, Settled: 200, Accepted: 30, Standing: 10, Redundancy: 2.5}}
 	return TasksTable{Rows: []TasksRow{
 		newTasksRow(TasksCase{Strategy: "quorum-2", Byzantine: 0.2, Cheat: 1}, runs, 0.1),
-		newTasksRow(TasksCase{Strategy: "adaptive", Byzantine: 0.2, Cheat: 1}, runs, 0.13),
+		newTasksRow(TasksCase{Strategy: "spot-check", Byzantine: 0.2, Cheat: 1}, runs, 0.13),
 	}}
 }
 

@@ -147,6 +147,8 @@ func (v *privateTasks) checkNotIdle(host sim.HostID, now time.Duration) {
 				p.Check() // it was busy, or waiting for data, for the whole lease
 			}
 			return now >= s.expires
+		case v.History.Conns.Open(host, s.heardOn) == nil && !v.History.Truth.Works(host, truth.Clocks, s.at-slack, now):
+			p.Skip("the job's link is lost, and its lease may have ended by the wall clock")
 		default:
 			excuse := v.excuse.unwilling.If(slices.ContainsFunc(h.terms[t.space.ID], rests))
 			p.FailUnless(excuse, t.violation(from, host).Known(v.closedLinkDefect(host, s)).Want("at once").Got("not in %v", until-from),

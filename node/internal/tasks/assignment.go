@@ -26,6 +26,7 @@ type workerState struct {
 	jobs      map[uint64]*assignment
 	passes    []string // recently verified: space, user and signature
 	awaitsOps bool     // a local job waits for operations
+	sleep     lastSleep
 }
 
 // assignment is an attempt as its worker sees it.
@@ -39,6 +40,8 @@ type assignment struct {
 	priority uint8
 	lease    time.Duration
 	expires  time.Duration
+
+	expiresByWall time.Duration // see sleep.go
 
 	channel *Channel // to the requester, in a sealed space
 	reader  op.Key   // in a sealed space, the user for whom the job was decrypted
@@ -209,7 +212,7 @@ func memoryOf(list []*assignment) (n int64) {
 }
 
 func (ts *Tasks) enqueue(a *assignment) {
-	a.expires = ts.now.Mono + a.lease
+	ts.startLease(a)
 	i := len(ts.queue)
 	for i > 0 && ts.queue[i-1].priority < a.priority {
 		i--
@@ -247,7 +250,7 @@ func (ts *Tasks) fromRequester(s *space, l *overlay.Link, m *message) {
 	case m.Type == msgCancel:
 		ts.forget(a)
 	case m.Type == msgInput && a.input.add(m):
-		a.expires = ts.now.Mono + a.lease
+		ts.startLease(a)
 		ts.loadInput(a)
 	case a.result == nil:
 	case m.Type == msgWantOutput:

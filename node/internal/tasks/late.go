@@ -118,7 +118,7 @@ func (ts *Tasks) reinstate(a *attempt) {
 // isAbandoned reports whether a worker should start nothing more for another node's job.
 func (ts *Tasks) isAbandoned(a *assignment) bool {
 	if a.begun {
-		return ts.now.Mono >= a.expires+lateLeases*a.lease
+		return ts.sinceLeaseEnded(a) >= lateLeases*a.lease
 	}
-	return ts.now.Mono >= a.expires
+	return ts.sinceLeaseEnded(a) >= 0
 }

@@ -130,7 +130,10 @@ func (ts *Tasks) nextID() uint64 {
 }
 
 // Begin must be called at the start of every step.
-func (ts *Tasks) Begin(now step.Now, out *step.Effects) { ts.now, ts.out = now, out }
+func (ts *Tasks) Begin(now step.Now, out *step.Effects) {
+	ts.sleep.follow(ts.now, now)
+	ts.now, ts.out = now, out
+}
 
 // End must be called at the end of every step. It uses the send credit that the other layers have left, and lets go of
 // the step's effects, whose pools may be large.

@@ -10,9 +10,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// TestLossIsMarkedWhereItHappened has a write whose three holders restart one after another, and cannot apply it again.
+// TestLossIsMarkedWhereItHappened has a write whose three holders, of v0.6, restart one after another, and cannot apply it again.
 func TestLossIsMarkedWhereItHappened(t *testing.T) {
-	const file = "testdata/failing-plans/ancestors-evicted-after-a-receipt.yaml"
+	const file = "explain/testdata/v0.6/ancestors-evicted-after-a-receipt.yaml"
 	text, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -32,7 +32,11 @@ func TestLossIsMarkedWhereItHappened(t *testing.T) {
 			lastCrash = max(lastCrash, f.Begin)
 		}
 	}
-	v, _ := r.Failure("convergence/acknowledged-writes")
+	convergence, _ := r.Verdict("convergence")
+	if len(convergence.Known) != 1 {
+		t.Fatalf("want one known defect, got %+v", convergence)
+	}
+	v := convergence.Known[0].First
 	if v.At != lastCrash || !strings.HasPrefix(v.Event, time.Duration(lastCrash).String()+"/") {
 		t.Errorf("the loss is marked at %v, event %s; want the last crash, at %v", v.At, v.Event, lastCrash)
 	}

@@ -23,8 +23,9 @@ func TestRingDoesNotCutOffStrangers(t *testing.T) {
 	checkEachFile(t, "testdata/defects/ring-around-a-stranger.yaml")
 }
 
-// TestReceiptsCoverAncestors runs the story of tabs that have no room for a write's ancestors.
+// TestReceiptsCoverAncestors runs the stories of tabs that have no room for a write's ancestors, after or before a receipt.
 func TestReceiptsCoverAncestors(t *testing.T) {
+	checkEachFile(t, "testdata/defects/quota-falls-after-a-receipt.yaml")
 	checkEachFile(t, "testdata/defects/receipt-on-a-half-full-disk.yaml")
 }
 

@@ -1,7 +1,7 @@
 about: Other authors' operations are written until the disk refuses them.
 file: node/journal/budget.go
-find: "b.reserved[x.entry] || room >= 0 && !b.noCopies {"
-replace: "b.reserved[x.entry] || room >= 0 || b.known() {"
+find: "x.isPromised() || room >= 0 && !b.noCopies {"
+replace: "x.isPromised() || room >= 0 || b.known() {"
 scenario: browser-quota
 caught_by: durability
 property: durability/no-eviction-churn

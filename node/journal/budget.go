@@ -13,7 +13,7 @@ import (
 //
 //   - fillMark: caches and unpinned records are written only while all records fit below it. Eviction goes down to it.
 //     No receipt is given for an operation with an ancestor that does not fit.
-//   - budgetMark: when the records exceed it, caches and then unpinned records are evicted.
+//   - budgetMark: when the records exceed it, caches and then unpinned records are evicted, except promised ones (promises.go).
 //   - reserveMark: receipts, compaction and migration stop where the usage would exceed it, unreclaimed space included.
 //     The rest of the quota is reserved for the user's own writes, which the budget never refuses.
 //
@@ -32,7 +32,6 @@ type budget struct {
 
 	noCaches, noCopies bool            // caches, or unpinned records, were evicted under the present quota
 	withheld           map[*Entry]bool // the entries of disk.unwritten that wait for room
-	reserved           map[*Entry]bool // the ancestors of promised entries, until a commit has written them
 
 	evicted      []string // keys of evicted records, until a commit has deleted them
 	evictedBytes int64    // their size
@@ -121,7 +120,7 @@ func (d *disk) pinnedUnwritten() (size int64) {
 	return size
 }
 
-// takeUnwritten removes and returns the unwritten entries that may be written now: the pinned and the reserved ones, and the others up to
+// takeUnwritten removes and returns the unwritten entries that may be written now: the pinned and the promised ones, and the others up to
 // the first that does not fit, so that parents go first.
 func (j *Journal) takeUnwritten(out *step.Effects) (now []entryWrite) {
 	d, b := &j.disk, &j.budget
@@ -132,7 +131,7 @@ func (j *Journal) takeUnwritten(out *step.Effects) (now []entryWrite) {
 	j.pinEssentials(out)
 	room, later := b.copyRoom(out), d.unwritten[:0]
 	for _, x := range d.unwritten {
-		if room -= d.recordSize(len(x.entry.Op.Bytes)); x.entry.record&1 == 1 || b.reserved[x.entry] || room >= 0 && !b.noCopies {
+		if room -= d.recordSize(len(x.entry.Op.Bytes)); x.entry.record&1 == 1 || x.isPromised() || room >= 0 && !b.noCopies {
 			now = append(now, x)
 			delete(b.withheld, x.entry)
 			continue

@@ -138,33 +138,31 @@ func TestPackCost(t *testing.T) {
 	}
 }
 
-// TestPacksGiveWay checks that a full disk evicts packs for local writes, but never a pinned operation, even after a
+// TestPacksGiveWay checks that a full disk evicts packs for local writes, but never a pinned operation or its ancestors, even after a
 // reboot.
 func TestPacksGiveWay(t *testing.T) {
 	store := op.NewStore(1 << 24)
-	h := grown(t, store, 300)
-	for i := 3; i < 300; i += 3 {
+	h := grown(t, store, 600)
+	var pinned []op.ID
+	for i := 3; i < 100; i += 3 {
 		h.rest(h.l.Entries[i])
+		pinned = append(pinned, h.l.Entries[i].Op.ID)
 	}
+	last := h.l.Entries[600].Op.ID
 	h.reopen()
 	h.rest(h.l.Entries[1]) // it is in an evictable pack
+	pinned = append(pinned, h.l.Entries[1].Op.ID)
 	h.reopen()
 	quota := h.used()
 	for range 200 {
 		h.say(t, 0, quota)
 	}
 	h.reopen()
-	rests := 0
-	for _, e := range h.l.Entries[1:] {
-		if e.record&1 == 0 {
-			t.Fatalf("operation %v is still there", e.Op.ID)
-		}
-		if e.Op.Device != op.KeyOf(h.who.device) {
-			rests++
-		}
+	if !h.l.Holds(pinned) {
+		t.Error("a pinned operation cannot be applied")
 	}
-	if waits := h.l.Lacking(); rests+waits == 0 || h.used() > quota {
-		t.Errorf("%d operations are left on which others rest, %d are missing", rests, waits)
+	if h.l.Held(last) != nil || h.used() > quota {
+		t.Errorf("the last pack is still there, or the disk has more than %d bytes: %d", quota, h.used())
 	}
 }
 

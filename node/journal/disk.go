@@ -20,7 +20,7 @@ import (
 // this disk for it: it is a local operation, or its author was sent a receipt.
 //
 // When the disk is full, caches (cache.go) and then unpinned records are evicted to make room for local writes. Evicted
-// operations come back by gossip, and are written when there is room.
+// operations come back by gossip, and are written when there is room. The ancestors of an operation with a receipt stay (promises.go).
 //
 // Transactions complete in the order issued and go to one log, so a strict commit also makes all earlier ones safe. An
 // acknowledged operation is therefore never on disk without its parents.
@@ -346,7 +346,6 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 	}
 	for _, x := range c.entries {
 		d.markUnsynced(x.entry, x.number)
-		delete(j.budget.reserved, x.entry)
 	}
 	if in.Strict {
 		strict = d.markSynced()

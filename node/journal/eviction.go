@@ -66,7 +66,7 @@ func (d *disk) failDeferred() (requests []uint64) {
 	return requests
 }
 
-// evict evicts unpinned records that are not spared, newest first, until need bytes are free or none is left. It returns the keys to
+// evict evicts unpinned records that are neither promised nor spared, newest first, until need bytes are free or none is left. It returns the keys to
 // delete, and whether it evicted anything. Keys of packs go to disk.evictedPacks instead, which every transaction
 // deletes until one succeeds.
 func (j *Journal) evict(need int, spared map[uint32]bool, out *step.Effects) (deletes []string, found bool) {
@@ -77,7 +77,11 @@ func (j *Journal) evict(need int, spared map[uint32]bool, out *step.Effects) (de
 			inFlight[x.entry] = true
 		}
 	}
+	promised := j.promisedRecords()
 	isEvictable := func(e *Entry) bool {
+		if promised[e.record] {
+			return false
+		}
 		return e.record > 1 && e.record&1 == 0 && e.persistence != unsaved && !inFlight[e] && !spared[e.record]
 	}
 	left := make([]int, len(j.logs)) // per log, the number of entries not yet examined

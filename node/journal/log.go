@@ -50,6 +50,7 @@ type Log struct {
 	buffer       buffer
 	genesis      *op.Operation
 	records      map[op.ID]uint32 // record numbers of operations on disk but not yet admitted
+	promised     bitset           // entries for which a receipt may have been given, and all their ancestors
 
 	hasChild       bitset   // entries that are a parent, and so not heads
 	headCandidates []uint32 // a superset of the heads

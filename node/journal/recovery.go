@@ -214,6 +214,7 @@ func (j *Journal) endRecovery(s *recovery, out *step.Effects) {
 			l.records = map[op.ID]uint32{} // a Go map never shrinks
 		}
 	}
+	j.recallPromises()
 	d.refusedSlot = j.firstRefusedSlot(s.found)
 	d.orphans = slices.DeleteFunc(d.orphans, func(o *op.Operation) bool { return !j.Log(o.Space).Waiting(o.ID) })
 	if d.damaged = len(s.bad); len(s.found)+len(s.bad) == 0 {

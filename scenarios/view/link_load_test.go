@@ -18,8 +18,12 @@ import (
 
 // failingPlan returns a function that opens one of the failing plans once for all tests.
 func failingPlan(name string) func(testing.TB) *Viewer {
+	return planIn("../testdata/failing-plans", name)
+}
+
+func planIn(folder, name string) func(testing.TB) *Viewer {
 	return shared(func() (*Viewer, error) {
-		path := "../testdata/failing-plans/" + name + ".yaml"
+		path := folder + "/" + name + ".yaml"
 		text, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err
@@ -35,7 +39,7 @@ func failingPlan(name string) func(testing.TB) *Viewer {
 var (
 	backlog = failingPlan("backlog-to-two-neighbours-in-turn")
 	largest = failingPlan("largest-operations-on-a-slow-downlink") // host 6 has 64 kbit/s
-	evicted = failingPlan("ancestors-evicted-after-a-receipt")
+	evicted = planIn("../explain/testdata/v0.6", "ancestors-evicted-after-a-receipt")
 )
 
 func find(t *testing.T, v *Viewer, params ...string) []found {

@@ -215,9 +215,8 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	}
 	damaged, k := d.History.Truth.DiskDamaged(e.Host, 0, e.Key.At), &d.hosts[e.Host]
 	for _, p := range d.authored {
-		asked := p.askedToKeep.Has(int(e.Host))
-		mayBePinned := p.op.Host == e.Host || asked || d.isEssential(e.Host, p)
-		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && !mayBePinned &&
+		mayBeKept := p.op.Host == e.Host || p.askedToKeep.Has(int(e.Host)) || d.isEssential(e.Host, p) || d.mayBePromised(e.Host, p)
+		if old := k.found.Has(p.number); p.safe.Has(int(e.Host)) && !mayBeKept &&
 			(old && !k.buffered.Has(p.number) || !old && !damaged) {
 			d.props.roomForOwnWrites.FailUnless(excuse, report.At(e.Key.At, e.Host).Event(r.Event).Request(r.ID).Ops(p.op.ID).Known(d.evictionDefect(e, denial)),
 				"host %d denied request %d (%s) because its disk was full, but could have evicted operation %s", e.Host, r.ID, r.Kind, p.op)

@@ -253,7 +253,8 @@ func (d *Checker) checkReserve(e *sim.Event, r *model.Request, reclaim time.Dura
 	promised := q.ownTotal
 	denied := int64(r.ContentBytes)
 	for _, p := range d.authored {
-		if asked := p.askedToKeep.Has(int(e.Host)); (asked || p.op.Host != e.Host && d.isEssential(e.Host, p)) && p.safe.Has(int(e.Host)) {
+		isKept := p.askedToKeep.Has(int(e.Host)) || p.op.Host != e.Host && (d.isEssential(e.Host, p) || d.mayBePromised(e.Host, p))
+		if isKept && p.safe.Has(int(e.Host)) {
 			promised += int64(len(p.op.Bytes))
 		} else if p.op.Host == e.Host && p.saved == 0 && p.op.At >= r.At-time.Second {
 			denied += recordBytes(p) // the denied write, and those that shared its fate
@@ -374,19 +375,32 @@ func (d *Checker) sampleBudgets(at time.Duration, v sim.View) {
 }
 
 // evictable reports whether a host knows that nobody relies on a record: a cache, or admitted operations of other hosts
-// for which it was never asked for a receipt.
+// that no requested receipt covers.
 func (d *Checker) evictable(h sim.HostID, r *step.Record) bool {
 	if decode.IsCacheKey(r.Key) {
 		return true
 	}
 	found := false
 	for p := range d.opsInRecord(r) {
-		if asked := p.askedToKeep.Has(int(h)); asked || p.op.Host == h || d.hosts[h].buffered.Has(p.number) || d.isEssential(h, p) {
+		mayBePinned := p.op.Host == h || p.askedToKeep.Has(int(h)) || d.isEssential(h, p)
+		if mayBePinned || d.hosts[h].buffered.Has(p.number) || d.mayBePromised(h, p) {
 			return false
 		}
 		found = true
 	}
 	return found && d.knowsPromises(h)
+}
+
+// mayBePromised reports whether a host may keep an operation because a receipt that it was asked for covers it as an ancestor.
+// Byzantine requests are not followed. After a restart, a pinned essential may have a receipt, and a pack stays whole.
+func (d *Checker) mayBePromised(h sim.HostID, p *trackedOp) bool {
+	wasAsked := func(q *trackedOp) bool { return q.askedToKeep.Has(int(h)) && d.History.Resolve(q.op) }
+	covers := func(q *trackedOp) bool {
+		return wasAsked(q) && q.op.Space == p.op.Space && p.op.Index >= 0 && q.op.Space.PastOf(q.op).Has(p.op.Index)
+	}
+	mayBeRecalled := d.hosts[h].found.Has(p.number) && (d.quotas[h].pinsEssentials || slices.ContainsFunc(d.authored, wasAsked))
+	keepsAncestors := truth.GapIn(d.History.Truth.Host(h), d.History.Lives[h], truth.EvictsPromisedAncestors) == nil
+	return keepsAncestors && (d.History.HasByzantine || mayBeRecalled || slices.ContainsFunc(d.authored[p.number:], covers))
 }
 
 // knowsPromises reports whether the checker knows every record that a host must keep. It does not follow the receipts

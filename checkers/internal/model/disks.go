@@ -36,6 +36,7 @@ func (b *History) recordDiskNote(e *sim.Event, n *step.Note) {
 	case step.NoteEvicted, step.NoteWithheld:
 		if n.Kind == step.NoteEvicted {
 			b.disks.noteEvicted(e.Host, b.Ops[n.Op])
+			b.evictedAt[e.Host] = e.Key.At
 		}
 		b.LeftOffDisk[e.Host] = true
 		b.noteStorage(e.Host, n)

@@ -53,6 +53,7 @@ type History struct {
 	CommitRefusedAt    map[sim.HostID]sim.Key          // the last commit that the disk refused
 	LeftOffDisk        map[sim.HostID]bool             // it has evicted an operation, or its storage budget had no room for one
 	leftOffDisks       map[decode.Key]container.Bitset // by operation: the hosts that evicted it, or had no room for it
+	evictedAt          map[sim.HostID]time.Duration    // when it last evicted one
 	gaps               map[sim.HostID]*diskGaps        // while a host boots, or shows an excerpt
 	bootedAt           map[sim.HostID]time.Duration    // the latest boot
 	DiskFullAt         map[sim.HostID]sim.Key          // the last one that it refused for lack of space
@@ -99,7 +100,8 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		Seeds: map[decode.Key]decode.Key{}, exchangeKeys: map[decode.Key]hpke.PrivateKey{}, applied: make([]appliedOps, len(t.Hosts)+1),
 		DiskLostAt: map[sim.HostID]time.Duration{}, movedAt: map[sim.HostID]time.Duration{}, HasStrictCommits: map[sim.HostID]bool{},
 		CommitRefusedAt: map[sim.HostID]sim.Key{}, DiskFullAt: map[sim.HostID]sim.Key{}, LeftOffDisk: map[sim.HostID]bool{},
-		leftOffDisks: map[decode.Key]container.Bitset{}, bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
+		leftOffDisks: map[decode.Key]container.Bitset{}, evictedAt: map[sim.HostID]time.Duration{},
+		bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
 		sessions: map[sim.HostID][]Session{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
 		unreadableIn: map[sim.HostID]uint32{},
 		gaps:         map[sim.HostID]*diskGaps{}, Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},

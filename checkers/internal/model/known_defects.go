@@ -221,7 +221,10 @@ func (s *Stranded) Defect(o *Operation) (gap *truth.KnownGap) {
 		if s.hasFailed(h, o) {
 			continue
 		}
-		gap = truth.GapIn(s.history.Truth.Host(h), s.history.Lives[h], truth.ReceiptsWithoutAncestors)
+		gap = s.history.gapSince(h, o.At, truth.ReceiptsWithoutAncestors)
+		if s.history.evictedAt[h] > o.At {
+			gap = s.history.gapSince(h, o.At, truth.EvictsPromisedAncestors)
+		}
 		if gap == nil || !s.lacksLostAncestor(h, o) {
 			return nil
 		}

@@ -6,6 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 const (
 	OmitsOwnGrant            Gap = "omits-own-grant"
 	ReceiptsWithoutAncestors Gap = "receipts-without-ancestors"
+	EvictsPromisedAncestors  Gap = "evicts-promised-ancestors"
 	NoSampledAnchors         Gap = "no-sampled-anchors"
 )
 
@@ -27,6 +28,14 @@ func availabilityDefects() (rows []KnownGap) {
 		rows = append(rows, KnownGap{
 			Gap: ReceiptsWithoutAncestors, Build: build, FixedIn: released.V06,
 			What:       "gives a receipt for a write whose ancestors it has left off a nearly full disk",
+			Properties: []string{"delivery/eventual-delivery", "convergence/acknowledged-writes"},
+			Instead:    "It keeps the write itself.",
+		})
+	}
+	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: EvictsPromisedAncestors, Build: build, FixedIn: "after " + released.V06,
+			What:       "evicts the ancestors of a write for which it has given a receipt",
 			Properties: []string{"delivery/eventual-delivery", "convergence/acknowledged-writes"},
 			Instead:    "It keeps the write itself.",
 		})

@@ -245,6 +245,10 @@
 - defence: Operations with a receipt are never evicted.
   file: node/journal/eviction.go
   mutants: [journal-evicts-what-others-rest-on, pack-of-others-rest-gives-way]
+- defence: The ancestors of an operation with a receipt are on the disk before it is sent, and are never evicted.
+  file: node/journal/promises.go
+  mutants: [journal-evicts-promised-ancestors]
+  test: TestPromisedAncestorsStay
 - defence: Caches are evicted before operations.
   file: node/journal/eviction.go
   mutants: [cache-outlasts-replicas, cache-of-former-lives-stays]

@@ -1,6 +1,6 @@
 # A durable write can never be applied again (convergence/acknowledged-writes). Its holders had its ancestors on their disks
 # when they gave their receipts, but evict those when their quotas fall, and restart. The other copies are cut off for good.
-# Keeping the ancestors would leave almost nothing to evict, and so take the reserve for the user's own writes.
+# That is the known defect evicts-promised-ancestors.
 lgos-sim-plan: 1
 seed: 1
 nodes: 12

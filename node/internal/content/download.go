@@ -140,6 +140,9 @@ func (s *Store) advance(d *download) {
 		}
 		s.end(d)
 		s.stopKeeping(it)
+		if it.released {
+			s.Changed() // which purges the chunks that have arrived
+		}
 	default:
 		s.probe(d, idle)
 		s.requestChunks(d)

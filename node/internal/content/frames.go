@@ -261,9 +261,10 @@ func (s *Store) serves(it *item) bool {
 	return s.isIntact(it) && !it.released
 }
 
-// servesTo is serves for one peer. A beacon also gets what is in the trash.
+// servesTo is serves for one peer. Beacons also give each other what is in the trash. Its author does not: if a beacon has it, the
+// others get it there, and otherwise its deletion is the only way for a user to stop the upload.
 func (s *Store) servesTo(peer step.Addr, it *item) bool {
-	if it.inTrash && slices.Contains(s.beacons(it.log), peer) {
+	if s.Beacon && it.inTrash && slices.Contains(s.beacons(it.log), peer) {
 		return s.isIntact(it)
 	}
 	return s.serves(it)

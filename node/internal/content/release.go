@@ -150,6 +150,7 @@ func (s *Store) setReleased(it *item, released bool) {
 		it.inTrash = false
 		it.confirmed = nil
 		it.renewals = renewals{}
+		it.upload = upload{}
 		return
 	}
 	wall := s.Host.Wall()

@@ -69,6 +69,13 @@ func (h contentHost) HeardAt(peer step.Addr) time.Duration {
 	return 0
 }
 
+func (h contentHost) LastHeardAt() (at time.Duration) {
+	for _, l := range h.n.overlay.Links() {
+		at = max(at, l.HeardAt())
+	}
+	return at
+}
+
 func (h contentHost) Download(peer step.Addr) *flow.Path {
 	if l := h.n.overlay.LinkTo(peer); l != nil && l.Version != 0 {
 		return l.Download()

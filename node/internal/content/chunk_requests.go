@@ -28,8 +28,11 @@ type chunkRequest struct {
 	flow.Request
 	index      int
 	from       *source
-	isOverdue  bool // as of the last advance; progress on the link can undo that
+	path       *flow.Path // on which it was sent
+	isOverdue  bool       // as of the last advance; progress on the link can undo that
 	wasOverdue bool
+
+	predatesLink bool // another link to its source has opened since
 }
 
 func requestKey(id op.ID, number int) flow.Key {
@@ -85,8 +88,9 @@ func (it *item) firstRequestedOf(peer step.Addr) (number int) {
 	return 0
 }
 
-// expire marks the requests that are overdue, and forgets those that are settled or lost.
-func (d *download) expire(now time.Duration) {
+// expire marks the requests that are overdue, and forgets those that are settled or lost. A holder that has reloaded is heard on
+// a new connection long before its old one is seen to be dead, so an overdue request on that is lost too.
+func (s *Store) expire(d *download, now time.Duration) {
 	for i := range d.inFlight {
 		q := &d.inFlight[i]
 		q.isOverdue = !d.usable(q.from) || q.IsOverdue(chunkTimeout, now)
@@ -98,8 +102,19 @@ func (d *download) expire(now time.Duration) {
 	}
 	d.inFlight = slices.DeleteFunc(d.inFlight, func(q chunkRequest) bool {
 		isLost := q.isOverdue && (q.from.relayed() || !q.from.has || !q.IsCarried())
-		return d.item.chunks[q.index] != nil || isLost
+		isOnOldPath := q.isOverdue && q.predatesLink && q.path != s.pathOf(q.from)
+		return d.item.chunks[q.index] != nil || isLost || isOnOldPath
 	})
+}
+
+// noteNewLink marks the requests that a peer owes. Later ones are not repeated on another connection, since two that both work may
+// take turns as the one that was heard last.
+func (d *download) noteNewLink(peer step.Addr) {
+	for i, q := range d.inFlight {
+		if q.from.Holder == (Holder{Addr: peer}) {
+			d.inFlight[i].predatesLink = true
+		}
+	}
 }
 
 // isAwaited reports whether a request of the download is not overdue yet.
@@ -171,7 +186,7 @@ func (s *Store) requestNext(d *download, x *source) bool {
 	request, sent := s.want(d, x, index+1)
 	switch {
 	case sent:
-		d.inFlight = append(d.inFlight, chunkRequest{Request: request, index: index, from: x})
+		d.inFlight = append(d.inFlight, chunkRequest{Request: request, index: index, from: x, path: s.pathOf(x)})
 		d.requestedAt = now
 		x.blockedSince = 0
 	case x.blockedSince == 0:

@@ -68,6 +68,8 @@ type Host interface {
 	Download(step.Addr) *flow.Path
 	// HeardAt returns when the last packet of a peer arrived, or 0 if there is no link to it.
 	HeardAt(step.Addr) time.Duration
+	// LastHeardAt is HeardAt for the peer that was heard last.
+	LastHeardAt() time.Duration
 	Uplink() *flow.Access
 	Downlink() *flow.Access
 	// ProbeUplink measures the uplink's queue with the help of the neighbours in a space.

@@ -42,6 +42,8 @@ type head struct {
 	Partners []step.Addr `cbor:"9,keyasint,omitempty"` // without beacons: other holders, by their own word or another's
 
 	Final *finalRelease `cbor:"10,keyasint,omitempty"` // only in a space with checkpoints
+
+	Recipient step.Addr `cbor:"11,keyasint,omitempty"` // of own content: the last sole recipient that took chunks (upload.go)
 }
 
 func headKey(id op.ID) string { return recordPrefix + hex.EncodeToString(id[:]) }

@@ -125,7 +125,7 @@ func (s *Store) advance(d *download) {
 	}
 	s.reviewFetches(d)
 	it.verify(s.Host.Effects())
-	d.expire(now)
+	s.expire(d, now)
 	idle := now - d.progressAt
 	d.relaying = d.relaying || d.local() || idle >= chunkTimeout
 	untried := func(x *source) bool { return d.usable(x) && x.failedAt <= d.progressAt }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
-	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -131,7 +130,8 @@ func (s *Store) spread(it *item) {
 
 // offerTo returns the frame that offers an item to a peer. Without beacons, only a roster can tell it of other sources.
 func (s *Store) offerTo(peer step.Addr, it *item) []byte {
-	hasOtherSource := it.upload.peer != 0 && len(it.Holders) > 0 && len(s.Host.Placements(it.log)) == 0
+	hadSoleRecipient := it.upload.peer != 0 || it.Recipient != 0
+	hasOtherSource := hadSoleRecipient && len(it.Holders) > 0 && len(s.Host.Placements(it.log)) == 0
 	if s.lacksPartners(it) || hasOtherSource && feature.FileRepair.InProtocol(s.Host.LinkVersion(peer, it.log)) {
 		return s.renewalOf(it)
 	}
@@ -206,6 +206,9 @@ func (s *Store) LinkOpened(peer step.Addr) {
 	}
 	s.flushOutbox()
 	s.watches.askAgain(peer)
+	for _, d := range s.downloads {
+		d.noteNewLink(peer)
+	}
 	for _, it := range s.all {
 		it.confirmed = without(it.confirmed, peer)
 		if it.offerAt > s.Host.Now()+timing.Retry {
@@ -249,7 +252,7 @@ func retain(set, beacons []step.Addr) []step.Addr {
 func (s *Store) onDeclined(peer step.Addr, it *item) {
 	it.asked = slices.DeleteFunc(it.asked, func(x askedPeer) bool { return x.addr == peer })
 	if peer == it.upload.peer {
-		it.upload.wait = flow.Stream{}
+		it.upload.onDeclined()
 	}
 	if slices.Contains(it.renewals.pending, peer) {
 		s.dropHolder(it, peer)

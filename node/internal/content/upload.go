@@ -11,6 +11,9 @@ import (
 
 // An author first offers large content to a single host. Once that has it, the others fetch it from there, so a slow uplink sends
 // little more than one copy.
+//
+// Only that host has the chunks that were sent so far, and it keeps them when the author goes away. So the author returns to it
+// after a reload or an outage. Any other would need the whole content again.
 
 const (
 	maxSharedUpload = 4 * ChunkSize // content up to this size is offered to all at once, unless the link is slow
@@ -23,6 +26,8 @@ type upload struct {
 	wait   flow.Stream
 	chunks int // that the peer has been sent
 	tried  []step.Addr
+
+	wasAway bool // the node was down or cut off, and the peer has not declined since
 
 	probedAt time.Duration // when the uplink was last probed; 0 if it has not been
 	idle     int           // consecutive rounds in which it had no queue
@@ -49,8 +54,17 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 		return peers
 	}
 	u, now := &it.upload, s.Host.Now()
+	if u.chunks > 0 && it.Recipient != u.peer {
+		it.Recipient = u.peer
+		it.dirty = true
+	}
 	switch {
+	case u.peer == 0 && it.Recipient != 0:
+		s.turnTo(it, it.Recipient)
+		u.awaitReturn(now)
 	case u.peer == 0:
+	case u.peer == it.Recipient && s.isCutOff():
+		u.awaitReturn(now)
 	case s.keepsWaiting(u.peer, it):
 		u.wait.Pace(ChunkSize, now)
 	case !s.hasSlowLink():
@@ -71,10 +85,33 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 	if len(untried) == 0 {
 		u.tried, untried = nil, peers
 	}
-	u.peer, u.chunks = s.bestRecipient(it, untried), 0
-	u.wait = s.Host.Uplink().Expect(timing.Retry, now)
-	u.tried = addPeer(u.tried, u.peer)
+	s.turnTo(it, s.bestRecipient(it, untried))
 	return []step.Addr{u.peer}
+}
+
+// turnTo makes a peer the sole recipient of an item.
+func (s *Store) turnTo(it *item, peer step.Addr) {
+	u := &it.upload
+	u.peer, u.chunks, u.wasAway = peer, 0, false
+	u.wait = s.Host.Uplink().Expect(timing.Retry, s.Host.Now())
+	u.tried = addPeer(u.tried, peer)
+}
+
+// isCutOff reports whether the node hears no peer at all. The silence of one then says nothing about it.
+func (s *Store) isCutOff() bool { return s.Host.Now() >= s.Host.LastHeardAt()+timing.ProbeTimeout }
+
+// awaitReturn allows for the time that a new link to the recipient takes.
+func (u *upload) awaitReturn(now time.Duration) {
+	u.wasAway = true
+	u.wait.Pace(ChunkSize, now)
+}
+
+// onDeclined ends the recipient's turn, unless it may only have given up while this node was away.
+func (u *upload) onDeclined() {
+	if !u.wasAway {
+		u.wait = flow.Stream{}
+	}
+	u.wasAway = false
 }
 
 // bestRecipient returns the first of some peers that has a link. It prefers one that has stored other content of this node, since

@@ -92,6 +92,20 @@ func (h contentHost) ProbeUplink(log *journal.Log) {
 	}
 }
 
+func (h contentHost) UplinkQueue(log *journal.Log) time.Duration {
+	var last, least []time.Duration
+	for _, l := range h.n.overlay.Neighbours(log.ID) {
+		if path := l.Upload(); path.IsIdle() && path.Delay() != 0 {
+			last = append(last, path.Delay())
+			least = append(least, path.LeastDelay())
+		}
+	}
+	if len(last) == 0 {
+		return 0
+	}
+	return slices.Min(last) - slices.Min(least)
+}
+
 func (h contentHost) ContentNeighbours(log *journal.Log) (peers []step.Addr) {
 	for _, l := range h.n.overlay.Links() {
 		if l.Version >= wire.V5 && l.First(log.ID) && !slices.Contains(peers, l.Peer) {

@@ -88,6 +88,21 @@ func (it *item) firstRequestedOf(peer step.Addr) (number int) {
 	return 0
 }
 
+// pathOfRequest returns the path on which a peer's store was asked for a chunk of an item, or nil. The item may be nil. Two hosts
+// that have dialled each other have two connections, and the answer may come on the other. If it did not count for the first, that
+// one's window would stay full and the download would pause.
+func (it *item) pathOfRequest(peer step.Addr, number int) *flow.Path {
+	if it == nil || it.download == nil {
+		return nil
+	}
+	for _, q := range it.download.inFlight {
+		if q.from.Holder == (Holder{Addr: peer}) && q.index+1 == number {
+			return q.path
+		}
+	}
+	return nil
+}
+
 // expire marks the requests that are overdue, and forgets those that are settled or lost. A holder that has reloaded is heard on
 // a new connection long before its old one is seen to be dead, so an overdue request on that is lost too.
 func (s *Store) expire(d *download, now time.Duration) {
@@ -207,7 +222,14 @@ func (s *Store) hasRoom(d *download, x *source) bool {
 		owed += other.count(func(from *source) bool { return from.Holder == x.Holder })
 	}
 	path := s.pathOf(x)
-	return path == nil || owed < maxWindow && path.HasSharedRoom(s.Host.Now())
+	return path == nil || owed < maxWindow && path.HasSharedRoom(s.Host.Now()) || owed == 0 && s.hasRoomForEachSource(path)
+}
+
+// hasRoomForEachSource reports whether an idle path may carry a chunk beyond the shared window. Several authors who fill their
+// uplinks make their keeper's downlink seem slow. One that it then left waiting would upload to the other keepers too.
+func (s *Store) hasRoomForEachSource(path *flow.Path) bool {
+	const ampleRate = 4 * ChunkSize // per second, at which one more chunk delays little
+	return s.Beacon && path.IsIdle() && !s.Host.Downlink().IsSlowerThan(ampleRate, s.Host.Now())
 }
 
 func (d *download) count(isCounted func(from *source) bool) (n int) {

@@ -74,6 +74,8 @@ type Host interface {
 	Downlink() *flow.Access
 	// ProbeUplink measures the uplink's queue with the help of the neighbours in a space.
 	ProbeUplink(*journal.Log)
+	// UplinkQueue returns by how much the fastest answer to those probes was slower than the fastest ever, or 0 if there is none.
+	UplinkQueue(*journal.Log) time.Duration
 	// SignAsDevice signs with the device key, and SignAsUser with the key of the user who is signed in.
 	SignAsDevice(message []byte) []byte
 	SignAsUser(message []byte) []byte
@@ -98,6 +100,7 @@ type Store struct {
 
 	keysMade  uint64
 	uses      uint64           // the clock of the cache
+	served    int              // the chunks that it has sent
 	commits   map[uint64]write // in flight, by id
 	downloads []*download
 	outbox    []outgoing

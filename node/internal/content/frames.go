@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 	"time"
@@ -75,7 +76,7 @@ func (s *Store) OnFrame(peer step.Addr, path *flow.Path, log *journal.Log, body 
 	case hereIs:
 		if len(rest) > 2 {
 			number := int(binary.BigEndian.Uint16(rest))
-			path.Answer(requestKey(id, number), s.Host.Now())
+			cmp.Or(it.pathOfRequest(peer, number), path).Answer(requestKey(id, number), s.Host.Now())
 			if it != nil {
 				s.onBlock(peer, it, number, rest[2:])
 			}
@@ -153,18 +154,19 @@ type outgoing struct {
 	body    []byte
 	allowed func() bool   // nil stands for true
 	until   time.Duration // then it is dropped
+	chunkOf *item         // nil unless the frame carries a chunk
 }
 
 // Send sends a direct frame, or keeps trying for the time in which its receiver would ask again, as long as allowed holds.
 // It reports false if too many frames wait already.
 func (s *Store) Send(peer step.Addr, log *journal.Log, topic string, body []byte, allowed func() bool) bool {
-	return s.sendOrQueue(outgoing{peer, log, topic, body, allowed, s.Host.Now() + chunkTimeout})
+	return s.sendOrQueue(outgoing{peer: peer, log: log, topic: topic, body: body, allowed: allowed, until: s.Host.Now() + chunkTimeout})
 }
 
 // sendOrQueue sends a frame at once unless others wait for the same peer, whose answers would then seem lost.
 func (s *Store) sendOrQueue(f outgoing) bool {
 	waiting := s.waitingFor(f.peer, f.log)
-	if waiting == 0 && s.Host.SendDirect(f.peer, f.log, f.topic, step.Reliable, f.body) {
+	if waiting == 0 && s.transmit(f) {
 		return true
 	}
 	if len(s.outbox) >= maxOutbox || waiting >= maxOutboxPerPeer {
@@ -173,6 +175,16 @@ func (s *Store) sendOrQueue(f outgoing) bool {
 	s.outbox = append(s.outbox, f)
 	s.scheduleTick()
 	return true
+}
+
+// transmit hands a frame to its link, and reports whether that took it.
+func (s *Store) transmit(f outgoing) bool {
+	sent := s.Host.SendDirect(f.peer, f.log, f.topic, step.Reliable, f.body)
+	if sent && f.chunkOf != nil {
+		s.served++
+		s.probeBehindChunk(f.chunkOf)
+	}
+	return sent
 }
 
 // waitingFor returns the number of frames of a space that wait for a peer.
@@ -232,7 +244,7 @@ func (s *Store) flushOutbox() {
 			return true
 		}
 		to := destination{x.peer, x.log}
-		blocked[to] = blocked[to] || !s.Host.SendDirect(x.peer, x.log, x.topic, step.Reliable, x.body)
+		blocked[to] = blocked[to] || !s.transmit(x)
 		return !blocked[to]
 	})
 }
@@ -249,11 +261,13 @@ func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
 	}
 	now, block := s.Host.Now(), it.block(number)
 	it.heardFrom(peer, now)
+	answer := outgoing{peer: peer, log: log, topic: Topic, body: frame(hereIs, id, uint16(number), block), until: now + timing.LongestSilence}
+	answer.allowed = func() bool { return s.servesTo(peer, it) && s.Host.LinkVersion(peer, log) != 0 }
 	if number > 0 {
 		it.onChunkSent(peer, len(block), now)
+		answer.chunkOf = it
 	}
-	isWanted := func() bool { return s.servesTo(peer, it) && s.Host.LinkVersion(peer, log) != 0 }
-	s.sendOrQueue(outgoing{peer, log, Topic, frame(hereIs, id, uint16(number), block), isWanted, now + timing.LongestSilence})
+	s.sendOrQueue(answer)
 }
 
 // serves reports whether the node gives an item's blocks to others.

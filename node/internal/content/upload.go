@@ -30,8 +30,11 @@ type upload struct {
 	wasAway bool // the node was down or cut off, and the peer has not declined since
 
 	probedAt time.Duration // when the uplink was last probed; 0 if it has not been
+	servedAt int           // Store.served at that time
 	idle     int           // consecutive rounds in which it had no queue
 	isOver   bool
+
+	hasProbedAgain bool // in this round, behind a chunk
 }
 
 // hasSoleRecipient reports whether an item is offered to one host at a time. On a slow link that lasts until one has it, since
@@ -95,6 +98,9 @@ func (s *Store) turnTo(it *item, peer step.Addr) {
 	u.peer, u.chunks, u.wasAway = peer, 0, false
 	u.wait = s.Host.Uplink().Expect(timing.Retry, s.Host.Now())
 	u.tried = addPeer(u.tried, peer)
+	if len(u.tried) == 1 && !s.hasSlowLink() {
+		s.Host.ProbeUplink(it.log) // watchUplink needs round trips that no chunk has delayed
+	}
 }
 
 // isCutOff reports whether the node hears no peer at all. The silence of one then says nothing about it.
@@ -150,15 +156,40 @@ func (s *Store) keepsWaiting(peer step.Addr, it *item) bool {
 // watchUplink ends the offers to a single host if the uplink has room for more. That host may be slow, or trickle on purpose.
 func (s *Store) watchUplink(it *item) {
 	u := &it.upload
-	uplink := s.Host.Uplink()
-	if u.probedAt != 0 && uplink.WasIdleSince(u.probedAt) && !uplink.IsCongested(s.Host.Now()) {
+	if u.probedAt != 0 && s.hadSpareUplink(it) {
 		u.idle++
 	} else {
 		u.idle = 0
 	}
 	u.isOver = u.idle >= idleRounds
-	u.probedAt = s.Host.Now()
+	u.probedAt, u.servedAt, u.hasProbedAgain = s.Host.Now(), s.served, false
 	s.Host.ProbeUplink(it.log)
+}
+
+// probeBehindChunk repeats the probes in the middle of a round, when a chunk has just been sent. Chunks leave in bursts, so a probe
+// at any other time may find even a full link empty.
+func (s *Store) probeBehindChunk(it *item) {
+	u := &it.upload
+	elapsed := s.Host.Now() - u.probedAt
+	isMidRound := u.probedAt != 0 && elapsed >= timing.Retry/4 && elapsed < timing.Retry*3/4
+	if isMidRound && !u.hasProbedAgain && s.hasSoleRecipient(it) {
+		u.hasProbedAgain = true
+		s.Host.ProbeUplink(it.log)
+	}
+}
+
+// hadSpareUplink reports whether the last probes of an upload have found room on the uplink.
+//
+// A prompt answer alone does not show that. A connection has only a few chunks under way, and from 1 Mbit/s on they pass within the
+// time that counts as prompt, although they fill the link. But on a full link of any rate, a probe behind a chunk waits for at least
+// the time between two chunks. If something else sets the pace, it waits for a small part of that time.
+func (s *Store) hadSpareUplink(it *item) bool {
+	u, uplink, now := &it.upload, s.Host.Uplink(), s.Host.Now()
+	if !uplink.WasIdleSince(u.probedAt) || uplink.IsCongested(now) {
+		return false
+	}
+	chunks := s.served - u.servedAt
+	return chunks == 0 || s.Host.UplinkQueue(it.log) < (now-u.probedAt)/time.Duration(chunks)/2
 }
 
 // onChunkSent counts a chunk as the progress of an upload, up to one copy of the content.

@@ -36,7 +36,8 @@ type download struct {
 	progressAt time.Duration
 	seekAt     time.Duration
 
-	requestedAt time.Duration // when it last requested a chunk
+	requestedAt  time.Duration // when it last requested a chunk
+	neighboursAt time.Duration // when it may next ask the neighbours
 
 	resumed, retried, rejected int
 }
@@ -70,6 +71,7 @@ func (s *Store) downloadOf(it *item) *download {
 func (d *download) start(now time.Duration) {
 	d.running = true
 	d.progressAt = now
+	d.neighboursAt = now + neighboursAfter
 }
 
 func (d *download) find(h Holder) *source {
@@ -145,6 +147,7 @@ func (s *Store) advance(d *download) {
 		}
 	default:
 		s.probe(d, idle)
+		s.askNeighbours(d)
 		s.requestChunks(d)
 		s.scheduleTick()
 	}

@@ -166,7 +166,7 @@ func (s *Store) Send(peer step.Addr, log *journal.Log, topic string, body []byte
 // sendOrQueue sends a frame at once unless others wait for the same peer, whose answers would then seem lost.
 func (s *Store) sendOrQueue(f outgoing) bool {
 	waiting := s.waitingFor(f.peer, f.log)
-	if waiting == 0 && s.transmit(f) {
+	if waiting == 0 && !s.yields(f) && s.transmit(f) {
 		return true
 	}
 	if len(s.outbox) >= maxOutbox || waiting >= maxOutboxPerPeer {
@@ -183,6 +183,7 @@ func (s *Store) transmit(f outgoing) bool {
 	if sent && f.chunkOf != nil {
 		s.served++
 		s.probeBehindChunk(f.chunkOf)
+		f.chunkOf.noteReader(f.peer, s.Host.Now())
 	}
 	return sent
 }
@@ -234,7 +235,7 @@ func (s *Store) flushOutbox() {
 		peer step.Addr
 		log  *journal.Log
 	}
-	blocked := map[destination]bool{}
+	blocked, yielding := map[destination]bool{}, map[destination]bool{}
 	var patience time.Duration
 	if uplink := s.Host.Uplink(); uplink.IsCongested(s.Host.Now()) || uplink.IsReserved(s.Host.Now()) { // its receivers wait longer too
 		patience = timing.LongestWait
@@ -244,9 +245,17 @@ func (s *Store) flushOutbox() {
 			return true
 		}
 		to := destination{x.peer, x.log}
-		blocked[to] = blocked[to] || !s.transmit(x)
+		if !blocked[to] {
+			yielding[to] = s.yields(x)
+			blocked[to] = yielding[to] || !s.transmit(x)
+		}
 		return !blocked[to]
 	})
+	for i, x := range s.outbox { // a frame must not expire because this node has preferred another reader
+		if yielding[destination{x.peer, x.log}] {
+			s.outbox[i].until = max(x.until, s.Host.Now()+maxYield)
+		}
+	}
 }
 
 // onWant answers a request for a block. Anyone who replicates the space may have ciphertext.

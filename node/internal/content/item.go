@@ -27,6 +27,7 @@ type item struct {
 	blocks
 	download *download
 	usedAt   uint64
+	readers  []reader
 
 	// The disk.
 	keys        []string // of the blocks that may be on the disk

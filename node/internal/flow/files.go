@@ -58,3 +58,16 @@ func (p *Path) TakeChunk(bytes int, now time.Duration) bool {
 	}
 	return true
 }
+
+// IsFilledWithoutTurns reports whether a slow link, which is too fast for the turns of TakeChunk, is expected to stay busy until the
+// caller next tries to send. A chunk that is held back then wastes none of it.
+func (a *Access) IsFilledWithoutTurns(now time.Duration) bool {
+	const nextTry = 50 * time.Millisecond
+	if !a.hasLimit(now) || a.limit < turnRate {
+		return false
+	}
+	w := &a.window
+	unconfirmed := transferTime(int(min(w.sent-w.confirmed, maxWindow)), a.limit)
+	hasLeft := now >= max(w.since, a.passedAt)+2*unconfirmed // those bytes wait at a slow peer, or their answer does
+	return unconfirmed > w.least+nextTry && !hasLeft
+}

@@ -119,3 +119,18 @@ func (s *Stalls) longestStall(h, peer sim.HostID, from, to time.Duration) (longe
 	}
 	return longest
 }
+
+// TimesOnLink returns how long some bytes take on a host's uplink, and on its downlink. A link without a rate takes no time.
+func TimesOnLink(t *truth.Truth, h sim.HostID, bytes int) (up, down time.Duration) {
+	if t.Net.Rates == nil {
+		return 0, 0
+	}
+	timeAt := func(rate float64) time.Duration {
+		if rate <= 0 {
+			return 0
+		}
+		return time.Duration(float64(bytes) * 8e9 / rate)
+	}
+	upRate, downRate := t.Net.Rates(h)
+	return timeAt(upRate), timeAt(downRate)
+}

@@ -85,7 +85,7 @@ func (e *ending) keeps(h sim.HostID) bool {
 
 func (e *ending) checkBecameDurable(r *model.Request, size int, reported bool) {
 	p, t := e.becomesDurable, e.History.Truth
-	span := t.Liveness() + e.transferTime(size)
+	span := t.Liveness() + max(e.transferTime(size), e.uploadTime(r.Host, r.At))
 	switch {
 	case reported:
 		p.Check()

@@ -23,6 +23,19 @@ func (o *oracle) transferTime(size int) time.Duration {
 	return time.Duration(1+size>>16) * max(2*o.History.Truth.Net.Latency, time.Second)
 }
 
+// uploadTime returns how long a host's uplink takes for one copy of its content that was not durable at a time. Later content counts
+// too, since no order is promised.
+func (o *oracle) uploadTime(h sim.HostID, from time.Duration) time.Duration {
+	bytes := 0
+	for _, u := range o.uploads {
+		if u.Host == h && (u.durableAt == 0 || u.durableAt > from) {
+			bytes += u.size
+		}
+	}
+	up, _ := model.TimesOnLink(o.History.Truth.Truth, h, bytes)
+	return up
+}
+
 // checkIntegrity compares fetched data with what its author's client gave or, for a Byzantine author and for an image, with
 // the hash that names it.
 func (o *oracle) checkIntegrity(x *fetch) {
@@ -114,10 +127,11 @@ func (o *oracle) checkLimit(at time.Duration, r *model.Request) {
 }
 
 func (o *oracle) checkUnfinished(x *fetch, u *upload, end sim.End) {
+	_, onDownlink := model.TimesOnLink(o.History.Truth.Truth, x.Host, u.size)
 	switch {
 	case x.HostDown:
 		o.served.Skip("host down")
-	case end.At < max(x.At, o.History.Truth.Calm)+longestFetch+o.transferTime(u.size):
+	case end.At < max(x.At, o.History.Truth.Calm)+longestFetch+max(o.transferTime(u.size), onDownlink):
 		o.served.Skip("not due by the end")
 	default:
 		o.served.Check()

@@ -23,7 +23,8 @@ func (s *Store) restoreCaches(disk []step.Record) {
 		if !isCopy {
 			continue
 		}
-		id, _ := parseID(name)
+		opName, _, isBatch := strings.Cut(name, "/")
+		id, _ := parseID(opName)
 		var it *item
 		for _, log := range j.Logs() {
 			_, has := log.Get(id)
@@ -35,9 +36,15 @@ func (s *Store) restoreCaches(disk []step.Record) {
 			j.DropCache(recordPrefix+name, s.Host.Effects())
 			continue
 		}
+		size := max(len(r.Value)-sha256.Size, 1)
+		if isBatch {
+			it.batches = append(it.batches, batch{name: recordPrefix + name, size: size})
+			continue
+		}
 		it.cached = true
-		it.unreadCache = max(len(r.Value)-sha256.Size, 1)
+		it.unreadCache = size
 	}
+	s.trimCache() // a download that a reload has interrupted never did
 }
 
 // load prepares an item for reading through a reference: it reads its cache, and verifies what came from the disk.
@@ -50,6 +57,7 @@ func (s *Store) load(it *item, ref Ref) {
 		it.unreadCache = 0
 		s.readCache(it, s.Host.Journal().Cached(headKey(it.op), out))
 	}
+	s.readBatches(it)
 	it.verify(out)
 }
 
@@ -76,6 +84,7 @@ func (s *Store) writeCache(it *item) {
 }
 
 func (s *Store) dropCache(it *item) {
+	s.dropBatches(it)
 	if it.cached {
 		it.cached = false
 		it.unreadCache = 0
@@ -86,12 +95,12 @@ func (s *Store) dropCache(it *item) {
 // trimCache drops the least recently used copies beyond the quota. A partial copy counts with its full size.
 func (s *Store) trimCache() {
 	copies := slices.DeleteFunc(slices.Clone(s.all), func(it *item) bool {
-		return it.Pins != 0 || it.download != nil || it.held == 0 && !it.cached
+		return it.Pins != 0 || it.download != nil || it.held == 0 && !it.cached && len(it.batches) == 0
 	})
 	slices.SortStableFunc(copies, func(a, b *item) int { return cmp.Compare(b.usedAt, a.usedAt) })
 	total := 0
 	for _, it := range copies {
-		total += max(it.weight(), it.unreadCache)
+		total += max(it.weight(), it.unreadCache, it.batchBytes())
 		if total > s.Limits.cache() {
 			it.blocks = blocks{}
 			s.dropCache(it)

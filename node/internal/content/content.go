@@ -201,7 +201,7 @@ func (s *Store) Usage(log *journal.Log) (u Usage) {
 		case it.Pins == 0 && it.complete():
 			u.Cached += it.Claim.size()
 		case it.Pins == 0:
-			u.Cached += it.unreadCache
+			u.Cached += it.unreadCache + it.batchBytes()
 		case len(it.keys) == 0: // it is still on its way
 		case it.released:
 			u.Released += it.Claim.size()

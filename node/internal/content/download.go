@@ -38,6 +38,7 @@ type download struct {
 
 	requestedAt  time.Duration // when it last requested a chunk
 	neighboursAt time.Duration // when it may next ask the neighbours
+	saveAt       time.Duration // when it may next write a batch
 
 	resumed, retried, rejected int
 }
@@ -72,6 +73,7 @@ func (d *download) start(now time.Duration) {
 	d.running = true
 	d.progressAt = now
 	d.neighboursAt = now + neighboursAfter
+	d.saveAt = now + batchInterval
 }
 
 func (d *download) find(h Holder) *source {
@@ -146,6 +148,9 @@ func (s *Store) advance(d *download) {
 			s.Changed() // which purges the chunks that have arrived
 		}
 	default:
+		if now >= d.saveAt {
+			s.saveBatch(d)
+		}
 		s.probe(d, idle)
 		s.askNeighbours(d)
 		s.requestChunks(d)
@@ -166,10 +171,12 @@ func (s *Store) finish(d *download) {
 		it.deriveList(s.Host.Effects())
 	}
 	s.answer(d)
+	hadBatches := len(it.batches) > 0
+	s.dropBatches(it)
 	if !it.complete() || d.keeping && len(it.keys) == 0 && !s.makeRoom(it.Claim.size(), false) {
 		s.stopKeeping(it)
 	}
-	if it.complete() && it.held > d.resumed && len(d.fetches) > 0 {
+	if it.complete() && (it.held > d.resumed || hadBatches) && len(d.fetches) > 0 {
 		s.writeCache(it)
 	}
 	s.end(d)
@@ -254,6 +261,7 @@ func (s *Store) onChunk(d *download, x *source, index int, chunk []byte) {
 		x.supplied = true
 		x.failedAt = 0
 		d.progressAt = s.Host.Now()
+		d.item.unsaved = append(d.item.unsaved, index)
 	}
 	s.advanceAll()
 }

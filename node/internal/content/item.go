@@ -38,6 +38,7 @@ type item struct {
 	retryAt     time.Duration // no commit is issued earlier, since one has failed
 	cached      bool          // the journal may have a cache of it
 	unreadCache int           // the size of that cache, if it is from an earlier boot and has not been read
+	batches     []batch       // of a fetch that has not completed
 
 	// Replication.
 	offerers     []step.Addr // they wait for a receipt
@@ -67,7 +68,7 @@ type item struct {
 // unused reports whether the item can be forgotten.
 func (it *item) unused() bool {
 	return it.Pins == 0 && it.held == 0 && it.download == nil && !it.concealed && !it.cached &&
-		!it.hasHead && !it.committing && len(it.keys) == 0
+		!it.hasHead && !it.committing && len(it.keys) == 0 && len(it.batches) == 0
 }
 
 // weight returns what the content counts against a quota.
@@ -79,6 +80,7 @@ type blocks struct {
 	chunks    [][]byte // nil where one is missing
 	held      int      // the chunks that are not nil
 	unchecked bool     // some have not been compared with their hashes since they came from the disk or a relay
+	unsaved   []int    // the indexes of downloaded chunks that are in no batch
 }
 
 func chunksIn(size int) int { return (size + ChunkSize - 1) / ChunkSize }
@@ -108,6 +110,7 @@ func (it *item) expect(hash digest, size int) {
 		it.Claim.Size = uint32(size)
 		it.list = nil
 		it.chunks = nil
+		it.unsaved = nil
 	}
 	if it.chunks == nil {
 		it.chunks = make([][]byte, chunksIn(it.Claim.size()))

@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// Net is one host's transport.Net. It has one interface with one IPv4 address, supports UDP and TCP, and has no DNS.
+// Net is one host's transport.Net; see also V5. It has one interface with one IPv4 address, supports UDP and TCP, and has no DNS.
 type Net struct {
 	in        *Internet
 	id        netsim.HostID

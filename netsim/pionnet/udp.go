@@ -121,9 +121,16 @@ func (s *socket) Close() error {
 }
 
 func (s *socket) LocalAddr() net.Addr                      { return net.UDPAddrFromAddrPort(s.local) }
-func (s *socket) RemoteAddr() net.Addr                     { return net.UDPAddrFromAddrPort(s.remote) }
 func (s *socket) ReadFrom(b []byte) (int, net.Addr, error) { return s.ReadFromUDP(b) }
 func (s *socket) Write(b []byte) (int, error)              { return s.WriteTo(b, s.RemoteAddr()) }
+
+// RemoteAddr returns nil for a socket without a peer, as package net does. A TURN client drops what comes from another address.
+func (s *socket) RemoteAddr() net.Addr {
+	if !s.remote.IsValid() {
+		return nil
+	}
+	return net.UDPAddrFromAddrPort(s.remote)
+}
 
 func (s *socket) Read(b []byte) (int, error) {
 	n, _, err := s.ReadFromUDP(b)

@@ -11,9 +11,9 @@ import (
 
 	"github.com/pion/ice/v4"
 	"github.com/pion/logging"
-	"github.com/pion/transport/v3"
-	"github.com/pion/transport/v3/vnet"
-	"github.com/pion/turn/v4"
+	"github.com/pion/transport/v5"
+	"github.com/pion/transport/v5/vnet"
+	"github.com/pion/turn/v5"
 	"github.com/pion/webrtc/v4"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -23,7 +23,7 @@ import (
 // real makes the call with pion over netsim's links.
 func (c call) real(t *testing.T) outcome {
 	return c.pion(t, func(_ *testing.T, in *pionnet.Internet) [3]transport.Net {
-		return [3]transport.Net{in.Host(caller), in.Host(callee), in.Host(server)}
+		return [3]transport.Net{in.Host(caller).V5(), in.Host(callee).V5(), in.Host(server).V5()}
 	})
 }
 
@@ -178,8 +178,8 @@ func serveTURN(t *testing.T, host transport.Net) {
 	relays := &turn.RelayAddressGeneratorStatic{RelayAddress: ip.AsSlice(), Address: ip.String(), Net: host}
 	cfg := turn.ServerConfig{
 		Realm: "lgos", LoggerFactory: quiet(),
-		AuthHandler: func(user, realm string, _ net.Addr) ([]byte, bool) {
-			return turn.GenerateAuthKey(user, realm, "word"), true
+		AuthHandler: func(r *turn.RequestAttributes) (string, []byte, bool) {
+			return r.Username, turn.GenerateAuthKey(r.Username, r.Realm, "word"), true
 		},
 		PacketConnConfigs: []turn.PacketConnConfig{{PacketConn: must(host.ListenPacket("udp4", ip.String()+":3478")), RelayAddressGenerator: relays}},
 	}

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/pion/logging"
-	"github.com/pion/turn/v4" // the client that a beacon has, through pion/ice
+	"github.com/pion/turn/v5" // the client that a beacon has, through pion/ice
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 )

@@ -15,7 +15,7 @@ const (
 	Loss                    // random loss
 	Cut                     // blocked by a partition or a one-way cut
 	Corrupted               // corrupted, and discarded by the layer below a reliable channel
-	QueueFull               // the uplink queue was full
+	QueueFull               // a link's queue was full
 	Down                    // the receiver was down or the connection closed; set by the simulator, never by netsim
 	Reasons   = int(iota)
 )
@@ -31,6 +31,7 @@ type Packet struct {
 	N        uint32
 	Size     int  // bytes, excluding headers
 	Reliable bool // if set, corruption becomes loss, there are no duplicates, and the caller must undo reordering
+	Bare     bool // Size includes all headers above UDP, so a link adds only Config.Header
 
 	forwarded bool // From is a relay, whose uplink is bypassed
 }

@@ -43,6 +43,10 @@ type Config struct {
 	// BurstyDownlinks, with Congestion, lets a downlink save up idle time for 1 MiB, and then exceed its rate if several hosts
 	// send to it. It is the model of stored plans that name none.
 	BurstyDownlinks bool
+
+	// Packets, with DCSCTP, has the simulator carry each segment, acknowledgement and consent check of ICE as a packet of its
+	// own. Queue then limits the downlinks too, and BurstyDownlinks does not apply.
+	Packets bool
 }
 
 // Congestion is a kind of congestion control.
@@ -101,6 +105,7 @@ type Network struct {
 	pairs       []map[HostID]*link // by sender and receiver; nil without pairLimits
 
 	burstyDownlinks bool
+	packets         bool
 
 	rules    int // number of slots in use
 	words    int // words per host in the from and to masks
@@ -155,6 +160,8 @@ func (c *Config) check() error {
 		return errorf("TabTimeout %v is negative", c.TabTimeout)
 	case c.Congestion > DCSCTP:
 		return errorf("Congestion %d is unknown", c.Congestion)
+	case c.Packets && c.Congestion != DCSCTP:
+		return errorf("Packets requires the Congestion DCSCTP")
 	case c.SiteBandwidth && (c.Up != 0 || c.Down != 0 || c.Sites == nil || c.Sites.Up == nil):
 		return errorf("SiteBandwidth requires Sites.Up and Sites.Down, and Up and Down must be 0")
 	case c.Queue < 0 || c.Queue > maxQueue:
@@ -179,7 +186,8 @@ func New(c Config) (*Network, error) {
 	}
 	n.congestion = c.Congestion
 	n.tabTimeout = c.TabTimeout
-	n.burstyDownlinks = c.BurstyDownlinks
+	n.burstyDownlinks = c.BurstyDownlinks && !c.Packets
+	n.packets = c.Packets
 	if c.Native != nil {
 		n.native = *c.Native
 	}
@@ -378,6 +386,9 @@ func (n *Network) uplink(now time.Duration, p Packet, ps uint64) (time.Duration,
 	}
 	u.rate = ps
 	size := int64(p.Size) + n.header
+	if p.Bare {
+		size = int64(p.Size + n.BareHeader())
+	}
 	left, ok := n.serialise(u, now, size, ps)
 	if !ok || n.pairs == nil {
 		return left, ok

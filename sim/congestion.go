@@ -22,14 +22,18 @@ type stream struct {
 func (w *World) ensureStream(id HostID, c *conn) *stream {
 	o := c.ensureOutbox()
 	if o.stream == nil {
-		there, back := w.net.Latency(id, c.peer), w.net.Latency(c.peer, id)
-		if r := c.relayed(); r != nil {
-			there = w.net.Latency(id, r.Host) + w.net.Latency(r.Host, c.peer)
-			back = w.net.Latency(c.peer, r.Host) + w.net.Latency(r.Host, id)
-		}
+		there, back := w.pathLatency(id, c)
 		o.stream = &stream{window: newWindow(there, back, w.net.CongestionOf(id), w.net.TabTimeout())}
 	}
 	return o.stream
+}
+
+// pathLatency returns the base latency of a connection in each direction.
+func (w *World) pathLatency(id HostID, c *conn) (there, back time.Duration) {
+	if r := c.relayed(); r != nil {
+		return w.net.Latency(id, r.Host) + w.net.Latency(r.Host, c.peer), w.net.Latency(c.peer, r.Host) + w.net.Latency(r.Host, id)
+	}
+	return w.net.Latency(id, c.peer), w.net.Latency(c.peer, id)
 }
 
 // sendInWindow queues a message on an open reliable channel, and sends as much as the window allows. It takes ownership of

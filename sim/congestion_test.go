@@ -133,6 +133,7 @@ func TestStreamDeliversInOrder(t *testing.T) {
 		c := netsim.Config{Seed: rapid.Uint64().Draw(t, "seed"), Jitter: 0.3, Reorder: 0.05, Up: rates.Draw(t, "up"), Down: rates.Draw(t, "down"),
 			Loss: rapid.SampledFrom([]float64{0, 0.01, 0.1}).Draw(t, "loss")}
 		c.Congestion = rapid.SampledFrom([]netsim.Congestion{netsim.SCTP, netsim.DCSCTP}).Draw(t, "congestion")
+		c.Packets = c.Congestion == netsim.DCSCTP && rapid.Bool().Draw(t, "packets")
 		a := &bulkSender{peers: []HostID{2}, channel: step.Reliable, sizes: rapid.SliceOfN(rapid.IntRange(0, 70_000), 1, 30).Draw(t, "sizes")}
 		b := &bulkReceiver{}
 		rule := rapid.SampledFrom([]netsim.Rule{{Cut: true}, {Loss: 0.4}, {Corrupt: 0.3}, {Until: 3 * time.Second}, {Slow: 20}, {Bandwidth: 1e5}}).Draw(t, "rule")

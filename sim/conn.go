@@ -54,6 +54,8 @@ type outbox struct {
 	peerDead bool    // the peer has crashed, which only a timeout will reveal
 	early    []entry // unreliable packets that arrived before the confirmation
 	stream   *stream // nil without congestion control
+
+	association *association // replaces stream under netsim.Config.Packets
 }
 
 // segment is a packet of the reliable channel.
@@ -267,7 +269,7 @@ func (w *World) closeConn(id HostID, h *host, own step.Conn) {
 	case connOpen:
 		h.setState(c, connClosing)
 		w.sendReliable(id, h, c, segment{0, evClose, 0})
-		if c.out == nil || len(c.out.list) == 0 {
+		if c.out.isFinished() {
 			w.freeEndpoint(h, c)
 		}
 	default: // if dialing, the acceptor gets no confirmation; if ended, the process gets no ConnDown

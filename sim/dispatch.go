@@ -59,6 +59,10 @@ const (
 	evProbeState
 	evBackup // arg: the fault window
 
+	// Of associations. arg is the connection.
+	evWire        // a packet; ref: its index in World.wire
+	evAssociation // the timer
+
 	pastDownlink = 0x80 // flag: the packet has already passed through the downlink
 )
 
@@ -76,6 +80,9 @@ func (w *World) dispatch(e *entry) {
 	id := HostID(e.to)
 	h := &w.hosts[id]
 	switch e.kind {
+	case evWire, evWire | pastDownlink:
+		w.arriveWire(id, h, e)
+		return
 	case evBoot:
 		w.boot(id, h)
 		return
@@ -114,12 +121,10 @@ func (w *World) dispatch(e *entry) {
 	case evRetry:
 		if w.retry(id, h, e) {
 			c := h.endpoint(step.Conn(e.arg))
-			w.blame(id, h, c, endCause{cause: c.timeoutCause(), origin: id})
-			if c.state != connDialing {
-				w.notifyPeer(id, h, c, step.TimedOut)
-			}
-			w.connLost(id, h, c, e, step.TimedOut)
+			w.timeOut(id, h, c, e, c.timeoutCause())
 		}
+	case evAssociation:
+		w.wakeAssociation(id, h, e)
 	case evStepDone:
 		w.resume(id, h)
 	case evTick:
@@ -140,11 +145,23 @@ func (w *World) dispatch(e *entry) {
 	}
 }
 
+// timeOut ends a connection or a dial whose endpoint has given up at the timer e.
+func (w *World) timeOut(id HostID, h *host, c *conn, e *entry, cause EndCause) {
+	w.blame(id, h, c, endCause{cause: cause, origin: id})
+	if c.state != connDialing {
+		w.notifyPeer(id, h, c, step.TimedOut)
+	}
+	w.connLost(id, h, c, e, step.TimedOut)
+}
+
 // arrive handles a packet that reaches its destination host.
 func (w *World) arrive(e *entry) {
 	id := HostID(e.to)
 	h := &w.hosts[id]
 	if w.downlinks && e.kind&pastDownlink == 0 {
+		if w.net.Packets() && w.dropAtFullDownlink(id, e) {
+			return
+		}
 		var at time.Duration
 		if w.tap == nil {
 			at = w.passDownlink(id, h, e)
@@ -184,9 +201,8 @@ func (w *World) arrive(e *entry) {
 	}
 	c := h.endpoint(step.Conn(e.arg))
 	if c == nil {
-		if e.kind == evConfirm { // this host had already given up waiting for it
-			src := HostID(e.src)
-			w.schedule(id, src, 0, entry{at: int64(w.now + w.net.Latency(id, src)), kind: evReset, arg: e.arg, ref: uint32(e.life)})
+		if e.kind == evConfirm {
+			w.resetHandshake(id, e)
 		}
 		w.countLost(e, netsim.Down, 0)
 		return
@@ -200,7 +216,10 @@ func (w *World) arrive(e *entry) {
 				box.early[i].at = int64(w.now)
 				w.queue.push(&box.early[i])
 			}
-			c.out = nil
+			box.early = nil
+			if box.association == nil {
+				c.out = nil
+			}
 		}
 		e.kind, e.tag = evUp, 0
 		w.offer(id, h, e)

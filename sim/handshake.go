@@ -89,6 +89,12 @@ func (w *World) onOpen(id HostID, h *host, e *entry) {
 	w.transmit(id, h, c, entry{kind: evAnswer, arg: e.arg, ref: uint32(c.own), life: uint16(h.life), tag: uint8(life)}, false)
 }
 
+// resetHandshake answers a confirmation for which the acceptor had already given up waiting.
+func (w *World) resetHandshake(id HostID, e *entry) {
+	src := HostID(e.src)
+	w.schedule(id, src, 0, entry{at: int64(w.now + w.net.Latency(id, src)), kind: evReset, arg: e.arg, ref: uint32(e.life)})
+}
+
 // confirm opens the dialer's endpoint. It sends the confirmation first, and then the data queued while dialing.
 func (w *World) confirm(id HostID, h *host, c *conn) {
 	h.setState(c, connOpen)
@@ -100,6 +106,10 @@ func (w *World) confirm(id HostID, h *host, c *conn) {
 		return
 	}
 	o.list = append([]segment{first}, o.list...)
+	if w.net.Packets() {
+		w.advanceAssociation(id, h, c)
+		return
+	}
 	if w.congestion != netsim.NoCongestion {
 		w.advanceStream(id, h, c)
 		return

@@ -19,6 +19,13 @@ type LinkObserver interface {
 	Ended(e ConnEnd)
 }
 
+// ReassemblyObserver is a LinkObserver that also learns when a message whose parts travelled on their own is complete. Conn is
+// then the receiver's.
+type ReassemblyObserver interface {
+	LinkObserver
+	Reassembled(m LinkMessage)
+}
+
 // LinkMessage is a Send effect.
 type LinkMessage struct {
 	At       time.Duration
@@ -38,6 +45,10 @@ type LinkPassage struct {
 	Ack      bool // it is the acknowledgements of a message, which occupy only an uplink, and only one with a rate
 	Again    bool // it is a segment that is retransmitted under congestion control
 
+	// Part is set for the parts of a packet under netsim.Config.Packets, on either link: a segment, an acknowledgement, or
+	// (Check) a consent check or its answer. On a downlink they have no Bytes, and Again means that an earlier copy got there.
+	Part, Check bool
+
 	Size, Header int
 	At, End      time.Duration // when it joined the link's queue, and when its last byte had passed
 	Occupied     time.Duration // how long the link carried it. On a downlink, some of that may have been before At
@@ -51,16 +62,17 @@ type LinkPassage struct {
 type LossCause uint8
 
 const (
-	LostAtRandom     LossCause = iota + 1
-	LostInCut                  // a partition or a one-way cut blocked it
-	LostToCorruption           // a checksum discarded it
-	LostInFullQueue            // the sender's uplink had no room
-	LostAtRelay                // its relay circuit had reached its limit of bytes
-	LostHostDown               // the receiver was down or frozen, or had restarted
-	LostConnClosed             // the receiver no longer had the connection
-	LostNoConn                 // the sender had no open connection
-	LostToOverflow             // it did not fit into the send buffer
-	LostInSendBuffer           // the connection ended, or the sender crashed, before all of it was sent
+	LostAtRandom       LossCause = iota + 1
+	LostInCut                    // a partition or a one-way cut blocked it
+	LostToCorruption             // a checksum discarded it
+	LostInFullQueue              // the sender's uplink had no room
+	LostAtRelay                  // its relay circuit had reached its limit of bytes
+	LostHostDown                 // the receiver was down or frozen, or had restarted
+	LostConnClosed               // the receiver no longer had the connection
+	LostNoConn                   // the sender had no open connection
+	LostToOverflow               // it did not fit into the send buffer
+	LostInSendBuffer             // the connection ended, or the sender crashed, before all of it was sent
+	LostInFullDownlink           // the receiver's downlink had no room
 )
 
 // PacketLoss is the loss of a message or of one of its packets.
@@ -70,25 +82,29 @@ type PacketLoss struct {
 	Serial   uint32 // as in LinkPassage
 	Cause    LossCause
 	Fault    int // the position in the plan, from 1, of the fault that caused it; 0 is none
+
+	// As in LinkPassage. Whatever the cause, a Part's message may still arrive, or have arrived, by another copy.
+	Part, Ack, Check bool
 }
 
 // EndCause is why a connection ended or a dial failed.
 type EndCause uint8
 
 const (
-	EndClosed          EndCause = iota + 1 // the process closed it
-	EndHostDown                            // the host had crashed, or had not booted
-	EndNoSuchHost                          // the address is nobody's, or the dialer's own
-	EndUnacknowledged                      // retransmissions made no progress until the timeout
-	EndDialUnanswered                      // the handshake or the WebRTC set-up got no answer
-	EndOfferUnanswered                     // no answer came through signaling
-	EndBadDescription                      // the answer was invalid, or had another fingerprint than the peer
-	EndHandshakeReset                      // the acceptor had stopped waiting for the confirmation
-	EndOverflow                            // the send buffer was full, or a message too large
-	EndConnLimit                           // the browser had reached its limit of peer connections
-	EndCircuit                             // the relay ended the circuit at a limit, or crashed
-	EndRebound                             // the NAT dropped its mappings
-	EndFrozen                              // the tab was frozen for too long
+	EndClosed           EndCause = iota + 1 // the process closed it
+	EndHostDown                             // the host had crashed, or had not booted
+	EndNoSuchHost                           // the address is nobody's, or the dialer's own
+	EndUnacknowledged                       // retransmissions made no progress until the timeout
+	EndDialUnanswered                       // the handshake or the WebRTC set-up got no answer
+	EndOfferUnanswered                      // no answer came through signaling
+	EndBadDescription                       // the answer was invalid, or had another fingerprint than the peer
+	EndHandshakeReset                       // the acceptor had stopped waiting for the confirmation
+	EndOverflow                             // the send buffer was full, or a message too large
+	EndConnLimit                            // the browser had reached its limit of peer connections
+	EndCircuit                              // the relay ended the circuit at a limit, or crashed
+	EndRebound                              // the NAT dropped its mappings
+	EndFrozen                               // the tab was frozen for too long
+	EndChecksUnanswered                     // ICE's consent checks got no answer in time
 )
 
 // ConnEnd is the cause of a ConnDown input.

@@ -19,7 +19,7 @@ func (*linkCounter) Sent(LinkMessage)         {}
 func (*linkCounter) Passed(LinkPassage)       {}
 
 func (c *linkCounter) Lost(l PacketLoss) {
-	if l.Cause <= LostConnClosed { // the others never became packets
+	if l.Cause <= LostConnClosed || l.Cause == LostInFullDownlink { // the others never became packets
 		c.lost++
 	}
 }

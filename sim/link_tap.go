@@ -56,17 +56,23 @@ func (w *World) tapSend(id HostID, c *conn, s *step.Send, ref uint32) uint32 {
 
 // tapDeparture reports a packet that depart has just passed to the network, and its loss.
 func (w *World) tapDeparture(from, to HostID, serial uint32, size int, again bool, a *netsim.Arrival) {
-	enteredUplink := a.Lost != netsim.QueueFull && a.Lost != netsim.Down
-	if enteredUplink {
+	if enteredUplink(a) {
 		w.tapUplink(LinkPassage{From: from, To: to, Serial: serial, Again: again, Size: size, Header: w.net.HeaderBytes(size)})
 	}
-	if a.Lost == netsim.Kept {
-		return
+	if a.Lost != netsim.Kept {
+		w.tapLoss(from, to, serial, lossCauseOf(a), int(a.Cause))
 	}
+}
+
+func enteredUplink(a *netsim.Arrival) bool {
+	return a.Lost != netsim.QueueFull && a.Lost != netsim.Down
+}
+
+func lossCauseOf(a *netsim.Arrival) LossCause {
 	causes := [...]LossCause{
 		netsim.Loss: LostAtRandom, netsim.Cut: LostInCut, netsim.Corrupted: LostToCorruption, netsim.QueueFull: LostInFullQueue, netsim.Down: LostAtRelay,
 	}
-	w.tapLoss(from, to, serial, causes[a.Lost], int(a.Cause))
+	return causes[a.Lost]
 }
 
 // tapUplink reports the packet that has joined an uplink's queue last.
@@ -117,6 +123,9 @@ func (w *World) tapUndelivered(e *entry, fault int) {
 
 // tapUnsent reports the messages of an outbox that is being discarded.
 func (w *World) tapUnsent(id HostID, c *conn) {
+	if c.out.association != nil {
+		w.tapUnacknowledged(id, c)
+	}
 	for _, p := range c.out.list {
 		if p.kind == evSegment {
 			w.tapLoss(id, c.peer, w.payloads.list[p.ref].serial, LostInSendBuffer, w.cause)

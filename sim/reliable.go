@@ -105,6 +105,11 @@ func (w *World) sendReliable(id HostID, h *host, c *conn, p segment) {
 	o := c.out
 	if c.state == connDialing {
 		o = c.ensureOutbox()
+	} else if w.net.Packets() {
+		o = c.ensureOutbox()
+		o.add(p, len(w.payloads.list[p.ref].bytes))
+		w.advanceAssociation(id, h, c)
+		return
 	} else if w.congestion != netsim.NoCongestion {
 		w.sendInWindow(id, h, c, p)
 		return
@@ -117,8 +122,12 @@ func (w *World) sendReliable(id HostID, h *host, c *conn, p segment) {
 		o.since, o.rto = int64(w.now), 0
 		w.scheduleRetry(id, h, c)
 	}
+	o.add(p, len(w.payloads.list[p.ref].bytes))
+}
+
+func (o *outbox) add(p segment, bytes int) {
 	o.list = append(o.list, p)
-	o.bytes += len(w.payloads.list[p.ref].bytes)
+	o.bytes += bytes
 }
 
 // creditSent accounts for n bytes handed to the uplink. For every SendCredit bytes, it schedules a Drained input for

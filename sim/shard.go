@@ -27,7 +27,8 @@ type shard struct {
 type mailbox struct {
 	entries []entry
 	bodies  []payload
-	_       [16]byte // pads the struct to a cache line
+	wire    []*wirePacket // of the entries of the kind evWire, in their order
+	_       [56]byte      // pads the struct to two cache lines
 }
 
 // deferredAction is an action on the root world that a shard postpones to the end of the window.
@@ -107,6 +108,9 @@ func (sh *shard) send(e *entry) {
 	m := sh.out[to]
 	m.entries = append(m.entries, *e)
 	sh.soonest = min(sh.soonest, e.at)
+	if e.kind == evWire {
+		m.wire = append(m.wire, w.wire.take(e.ref))
+	}
 	if e.kind&^pastDownlink > evSegment {
 		return
 	}
@@ -128,6 +132,7 @@ func (sh *shard) receive() {
 			continue
 		}
 		var taken, ref uint32
+		wire := m.wire
 		for i := range m.entries {
 			e := &m.entries[i]
 			if e.kind&^pastDownlink <= evSegment {
@@ -138,10 +143,14 @@ func (sh *shard) receive() {
 				}
 				e.ref = ref
 			}
+			if e.kind == evWire {
+				e.ref, wire = w.wire.put(wire[0]), wire[1:]
+			}
 			w.queue.push(e)
 		}
 		clear(m.bodies)
-		m.entries, m.bodies = m.entries[:0], m.bodies[:0]
+		clear(m.wire)
+		m.entries, m.bodies, m.wire = m.entries[:0], m.bodies[:0], m.wire[:0]
 	}
 }
 

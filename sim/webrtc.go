@@ -18,6 +18,8 @@ type WebRTC struct {
 	Servers netsim.HostSet // have a public address: they are dialled with the plain handshake, and Limit does not apply
 	Relays  []Relay
 
+	Signaling netsim.HostSet // the servers that are reached by WebSocket, which has no consent checks
+
 	// Limit is the maximum number of peer connections per browser; 0 means Chromium's 500. It counts those in set-up, and
 	// closed ones until the garbage collector takes them after CollectAfter; 0 means 5 minutes.
 	Limit        int

@@ -36,6 +36,7 @@ type World struct {
 	tap        *linkTap // nil without Config.Links
 
 	payloads        payloads
+	wire            wireTable
 	keys            keyInterner
 	controlClass    uint8 // ledger class of the simulator's control packets
 	buf             []netsim.Arrival

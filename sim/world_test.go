@@ -21,6 +21,7 @@ func drawShape(t *rapid.T) restlessShape {
 		s.net.Up, s.net.Down, s.net.Queue = 1e6, 2e6, 100000
 	}
 	s.net.Congestion = rapid.SampledFrom([]netsim.Congestion{netsim.NoCongestion, netsim.SCTP, netsim.DCSCTP}).Draw(t, "congestion")
+	s.net.Packets = s.net.Congestion == netsim.DCSCTP && rapid.Bool().Draw(t, "packets")
 	s.faults = rapid.SliceOfN(rapid.SampledFrom(allFaults), 0, 8).Draw(t, "faults")
 	return s
 }

@@ -17,7 +17,8 @@
 //	for _, d := range links.Disconnects(6, begin, end) { fmt.Println(d) } // "host 3 was down after fault 1 (crash)"
 //
 // It follows the simulator's model of a link: a lost packet occupies the sender's uplink but no downlink, so only an uplink
-// carries retransmissions; and acknowledgements occupy only an uplink that has a rate.
+// carries retransmissions; and acknowledgements occupy only an uplink that has a rate. Under netsim.Config.Packets, both links
+// carry acknowledgements, consent checks and needless retransmissions too.
 package linkload
 
 import (
@@ -46,7 +47,7 @@ type Link struct {
 
 func (l Link) String() string { return fmt.Sprintf("host %d's %v", l.Host, l.Direction) }
 
-// Recorder is a sim.LinkObserver. It needs about 80 bytes for each message. Its queries change nothing, so after the run they may
+// Recorder is a sim.ReassemblyObserver. It needs about 80 bytes for each message. Its queries change nothing, so after the run they may
 // be concurrent. They return nothing for a host that does not exist. An interval includes its beginning but not its end.
 type Recorder struct {
 	net    *netsim.Network
@@ -61,6 +62,7 @@ type hostRecord struct {
 	sends       []send        // by serial number minus 1
 	losses      []lossRecord  // of its packets, in the order of time
 	disconnects []Disconnect
+	reassembled map[uint32]time.Duration // by serial number: when a message that travelled in parts was complete at its receiver
 }
 
 type linkRecord struct {
@@ -116,12 +118,12 @@ func (r *Recorder) Sent(m sim.LinkMessage) {
 
 // Passed records a packet on a link.
 func (r *Recorder) Passed(p sim.LinkPassage) {
-	x := passage{at: p.At, end: p.End, occupied: p.Occupied, peer: p.To, serial: p.Serial, size: p.Size, header: p.Header, ack: p.Ack, again: p.Again}
+	x := passage{at: p.At, end: p.End, occupied: p.Occupied, peer: p.To, serial: p.Serial, size: p.Size, header: p.Header, ack: p.Ack, again: p.Again, check: p.Check}
 	link := Link{p.From, Up}
 	if p.Downlink {
 		link, x.peer = Link{p.To, Down}, p.From
 	}
-	if p.Serial > 0 {
+	if p.Serial > 0 && !p.Part {
 		s := &r.hosts[p.From].sends[p.Serial-1]
 		x.again = x.again || s.passed[link.Direction]
 		s.passed[link.Direction] = s.passed[link.Direction] || p.Size == int(s.size)
@@ -130,6 +132,16 @@ func (r *Recorder) Passed(p sim.LinkPassage) {
 		}
 	}
 	r.hosts[link.Host].links[link.Direction].passages.add(x)
+}
+
+// Reassembled records that all parts of a message, and all earlier messages, have arrived.
+func (r *Recorder) Reassembled(m sim.LinkMessage) {
+	h := &r.hosts[m.From]
+	if h.reassembled == nil {
+		h.reassembled = map[uint32]time.Duration{}
+	}
+	h.reassembled[m.Serial] = m.At
+	r.findRepeats(stream{m.From, m.To, m.Conn, Down}, m.Serial, m.Bytes)
 }
 
 // sendOf returns the message of a passage on a link, or nil if the passage belongs to none.

@@ -17,15 +17,28 @@ type lossRecord struct {
 	serial uint32
 	fault  int32
 	cause  sim.LossCause
+
+	part, ack, check bool
 }
 
 // isInNetwork reports whether the packet was lost on its way, so that a reliable channel sends it again.
-func (l *lossRecord) isInNetwork() bool { return l.cause <= sim.LostAtRelay }
+func (l *lossRecord) isInNetwork() bool {
+	return l.cause <= sim.LostAtRelay || l.cause == sim.LostInFullDownlink
+}
+
+// isMoot reports whether a loss seemed to be the end of a message that has arrived nonetheless, by another copy.
+func (h *hostRecord) isMoot(l *lossRecord) bool {
+	_, arrived := h.reassembled[l.serial]
+	return arrived && !l.isInNetwork()
+}
 
 // discarded returns at most how many bytes of a message left the send buffer by this loss, without joining the uplink.
 func (l *lossRecord) discarded(s *send) int {
 	switch l.cause {
 	case sim.LostNoConn, sim.LostToOverflow, sim.LostInSendBuffer:
+		if l.part { // it had left the send buffer before
+			return 0
+		}
 		return int(s.size)
 	case sim.LostInFullQueue, sim.LostAtRelay:
 		return netsim.SegmentBytes
@@ -52,6 +65,8 @@ func (l Loss) String() string {
 		return "corrupted by " + cmp.Or(l.FaultName, "the network") + ", and discarded"
 	case sim.LostInFullQueue:
 		return fmt.Sprintf("dropped because the queue of host %d's uplink was full", l.From) + clause("under", l.FaultName)
+	case sim.LostInFullDownlink:
+		return fmt.Sprintf("dropped because the queue of host %d's downlink was full", l.To)
 	case sim.LostAtRelay:
 		return "dropped because its relay circuit had reached its limit of bytes"
 	case sim.LostHostDown:
@@ -77,15 +92,20 @@ func clause(preposition, name string) string {
 // Lost records a loss.
 func (r *Recorder) Lost(l sim.PacketLoss) {
 	h := &r.hosts[l.From]
-	h.losses = append(h.losses, lossRecord{l.At, l.To, l.Serial, int32(l.Fault), l.Cause})
+	h.losses = append(h.losses, lossRecord{l.At, l.To, l.Serial, int32(l.Fault), l.Cause, l.Part, l.Ack, l.Check})
 }
 
 func (r *Recorder) loss(from sim.HostID, l *lossRecord) Loss {
 	loss := Loss{
-		PacketLoss: sim.PacketLoss{At: l.at, From: from, To: l.to, Serial: l.serial, Cause: l.cause, Fault: int(l.fault)},
+		PacketLoss: sim.PacketLoss{At: l.at, From: from, To: l.to, Serial: l.serial, Cause: l.cause, Fault: int(l.fault), Part: l.part, Ack: l.ack, Check: l.check},
 		Kind:       KindHandshake, FaultName: r.faultName(int(l.fault)), Retried: l.isInNetwork(),
 	}
-	if l.serial > 0 {
+	switch {
+	case l.ack:
+		loss.Kind = KindAcks
+	case l.check:
+		loss.Kind = KindChecks
+	case l.serial > 0:
 		s := &r.hosts[from].sends[l.serial-1]
 		loss.Kind, loss.Retried = r.frames.kinds[s.kind], loss.Retried && s.reliable
 	}
@@ -105,7 +125,7 @@ func (r *Recorder) Losses(host sim.HostID, begin, end time.Duration) (losses []L
 			if l.at >= end {
 				break
 			}
-			if from == host || l.to == host {
+			if (from == host || l.to == host) && !r.hosts[from].isMoot(&l) {
 				losses = append(losses, r.loss(from, &l))
 			}
 		}
@@ -122,7 +142,7 @@ func (r *Recorder) LossOf(from sim.HostID, serial uint32) *Loss {
 		return nil
 	}
 	for _, l := range h.lossesSince(h.sends[serial-1].at) {
-		if l.serial != serial {
+		if l.serial != serial || h.isMoot(&l) {
 			continue
 		}
 		if loss := r.loss(from, &l); !loss.Retried {
@@ -163,6 +183,8 @@ func (d Disconnect) String() string {
 		return "no other host has that address"
 	case sim.EndUnacknowledged:
 		return origin + "'s retransmissions went unacknowledged" + evidence
+	case sim.EndChecksUnanswered:
+		return origin + "'s consent checks went unanswered" + evidence
 	case sim.EndDialUnanswered:
 		return "the handshake got no answer" + evidence
 	case sim.EndOfferUnanswered:
@@ -194,7 +216,7 @@ const longBacklog = 2 * time.Second
 // Ended records the end of a connection.
 func (r *Recorder) Ended(e sim.ConnEnd) {
 	d := Disconnect{ConnEnd: e, FaultName: r.faultName(e.Fault)}
-	if e.Cause == sim.EndUnacknowledged || e.Cause == sim.EndDialUnanswered {
+	if e.Cause == sim.EndUnacknowledged || e.Cause == sim.EndDialUnanswered || e.Cause == sim.EndChecksUnanswered {
 		other := e.Peer
 		if e.Origin == e.Peer {
 			other = e.Host

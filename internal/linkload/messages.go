@@ -40,24 +40,41 @@ func (r *Recorder) Messages(from, to sim.HostID, begin, end time.Duration) (mess
 	if len(messages) == 0 {
 		return nil
 	}
-	for p := range sender.links[Up].passages.all() {
-		if i, wanted := indexOf[p.serial]; wanted {
-			m := &messages[i]
-			m.InSendBuffer, m.OnUplink = p.at-m.Sent, p.end-p.at
-			if p.again {
-				m.Retransmissions++
-			}
+	inParts := func(serial uint32) bool { return r.net.Packets() && sender.sends[serial-1].reliable }
+	reached := make([]time.Duration, len(messages)) // when the last packet that each needed reached the downlink
+	for p := range r.host(to).links[Down].passages.all() {
+		i, wanted := indexOf[p.serial]
+		if !wanted || p.peer != from || p.again && !inParts(p.serial) {
+			continue
+		}
+		arrived := p.end
+		if inParts(p.serial) {
+			arrived = sender.reassembled[p.serial]
+		}
+		if p.end <= arrived {
+			messages[i].Arrived, messages[i].OnDownlink, reached[i] = arrived, p.end-p.at, p.at
 		}
 	}
-	for p := range r.host(to).links[Down].passages.all() {
-		if i, wanted := indexOf[p.serial]; wanted && p.peer == from && !p.again {
-			m := &messages[i]
-			m.Arrived, m.OnDownlink = p.end, p.end-p.at
-			m.InNetwork = p.at - m.Sent - m.InSendBuffer - m.OnUplink
+	for p := range sender.links[Up].passages.all() {
+		i, wanted := indexOf[p.serial]
+		if !wanted {
+			continue
+		}
+		m := &messages[i]
+		if p.again {
+			m.Retransmissions++
+		}
+		if cameTooLate := inParts(p.serial) && m.Arrived != 0 && p.end+r.net.MinLatency() > reached[i]; !cameTooLate {
+			m.InSendBuffer, m.OnUplink = p.at-m.Sent, p.end-p.at
+		}
+	}
+	for i := range messages {
+		if m := &messages[i]; m.Arrived != 0 {
+			m.InNetwork = m.Arrived - m.Sent - m.InSendBuffer - m.OnUplink - m.OnDownlink
 		}
 	}
 	for _, l := range sender.lossesSince(begin) {
-		if i, wanted := indexOf[l.serial]; wanted && messages[i].Loss == nil {
+		if i, wanted := indexOf[l.serial]; wanted && messages[i].Loss == nil && !sender.isMoot(&l) {
 			if loss := r.loss(from, &l); !loss.Retried {
 				messages[i].Loss = &loss
 			}

@@ -14,7 +14,7 @@ type passage struct {
 	peer              sim.HostID
 	serial            uint32
 	size, header      int
-	ack, again        bool
+	ack, again, check bool
 }
 
 func (p *passage) bytes() int { return p.size + p.header }
@@ -40,6 +40,7 @@ type passageLog struct {
 const (
 	flagAck = 1 << iota
 	flagAgain
+	flagCheck
 )
 
 func (l *passageLog) add(p passage) {
@@ -49,6 +50,9 @@ func (l *passageLog) add(p passage) {
 	}
 	if p.again {
 		flags |= flagAgain
+	}
+	if p.check {
+		flags |= flagCheck
 	}
 	fields := [...]uint64{
 		uint64(p.at - l.latest), uint64(p.end - p.at), uint64(p.occupied), uint64(p.peer), uint64(p.serial), uint64(p.size), uint64(p.header), flags,
@@ -76,7 +80,7 @@ func (l *passageLog) all() iter.Seq[*passage] {
 			p.peer, p.serial = sim.HostID(next()), uint32(next())
 			p.size, p.header = int(next()), int(next())
 			flags := next()
-			p.ack, p.again = flags&flagAck != 0, flags&flagAgain != 0
+			p.ack, p.again, p.check = flags&flagAck != 0, flags&flagAgain != 0, flags&flagCheck != 0
 			if !yield(&p) {
 				return
 			}

@@ -18,8 +18,9 @@ import (
 // topic, as in "direct (content)".
 const (
 	KindAcks      = "acknowledgements"
-	KindHandshake = "handshake" // the packets that open and close connections
-	kindOpaque    = "data"      // of external nodes
+	KindHandshake = "handshake"      // the packets that open and close connections
+	KindChecks    = "consent checks" // of ICE, and their answers
+	kindOpaque    = "data"           // of external nodes
 )
 
 // kindID is an index into frameReader.kinds.

@@ -15,8 +15,8 @@ import (
 type Bytes struct {
 	Fresh         float64 // frames, without the next two
 	Repeats       float64 // frames in proportion to their operations and chunks that the receiver had been sent, or had itself sent
-	Retransmitted float64 // packets that were sent again after a loss; on a downlink, those that the network duplicated
-	Headers       float64 // of all those packets, and of handshakes
+	Retransmitted float64 // packets that were sent again after a loss; on a downlink, second copies
+	Headers       float64 // of all those packets, and of handshakes and consent checks
 	Acks          float64
 }
 
@@ -30,7 +30,7 @@ func (b Bytes) plus(o Bytes) Bytes {
 	return Bytes{b.Fresh + o.Fresh, b.Repeats + o.Repeats, b.Retransmitted + o.Retransmitted, b.Headers + o.Headers, b.Acks + o.Acks}
 }
 
-// KindBytes is the traffic of one kind of frame, or of KindAcks or KindHandshake.
+// KindBytes is the traffic of one kind of frame, or of KindAcks, KindChecks or KindHandshake.
 type KindBytes struct {
 	Kind string
 	Bytes
@@ -94,6 +94,8 @@ func (r *Recorder) divide(l Link, p *passage, share float64) (kind string, b Byt
 	switch {
 	case p.ack:
 		return KindAcks, Bytes{Acks: header}
+	case p.check:
+		return KindChecks, Bytes{Headers: header}
 	case s == nil:
 		return KindHandshake, Bytes{Headers: header}
 	case p.again:
@@ -127,7 +129,9 @@ func (u Usage) String() string {
 	for _, k := range u.ByKind[:min(mostNamed, len(u.ByKind))] {
 		kinds.add(k.Frames(), k.Kind)
 	}
-	kinds.add(u.Total.Headers, "headers")
+	checks := u.bytesOf(KindChecks)
+	kinds.add(u.Total.Headers-checks, "headers")
+	kinds.add(checks, KindChecks)
 	kinds.add(u.Total.Acks, KindAcks)
 	for _, p := range u.ByPeer[:min(mostNamed, len(u.ByPeer))] {
 		peers.add(p.All(), fmt.Sprintf("%s host %d", [...]string{Up: "to", Down: "from"}[u.Link.Direction], p.Peer))
@@ -136,6 +140,13 @@ func (u Usage) String() string {
 	waste.add(u.Total.Retransmitted, [...]string{Up: "retransmissions", Down: "duplicates"}[u.Link.Direction])
 	groups := slices.DeleteFunc([]string{kinds.String(), peers.String(), waste.String()}, func(s string) bool { return s == "" })
 	return text + ": " + strings.Join(groups, "; ")
+}
+
+func (u Usage) bytesOf(kind string) float64 {
+	if i := slices.IndexFunc(u.ByKind, func(k KindBytes) bool { return k.Kind == kind }); i >= 0 {
+		return u.ByKind[i].All()
+	}
+	return 0
 }
 
 // shares lists percentages of a total. It leaves out those below 1 %.

@@ -120,9 +120,20 @@ func (w *storyBuilder) describeEnd(c *connection) string {
 	case c.crashed:
 		return "goes down with its connection to " + w.peer(c.peer)
 	case c.reason != 0:
+		if d, found := w.disconnectOf(c); found && d.Cause == sim.EndChecksUnanswered { // no frame shows that cause
+			return fmt.Sprintf("loses its connection to %s, because %v", w.peer(c.peer), d)
+		}
 		return fmt.Sprintf("loses its connection to %s (%v)", w.peer(c.peer), c.reason)
 	}
 	return fmt.Sprintf("closes its connection to %s while handling %s", w.peer(c.peer), w.describeInput(c.endStep))
+}
+
+// disconnectOf returns why a host lost a connection, if the links were recorded.
+func (w *storyBuilder) disconnectOf(c *connection) (d linkload.Disconnect, found bool) {
+	if w.x.links == nil {
+		return d, false
+	}
+	return firstMatch(w.x.links.Disconnects(c.host, c.open.end, c.open.end+1), func(d linkload.Disconnect) bool { return d.Peer == c.peer })
 }
 
 // unansweredAt returns the latest packet that a host sent before some step and that the peer answered in the step that received it, if
@@ -159,7 +170,9 @@ func (w *storyBuilder) addSilence(p *parting) string {
 		return ""
 	}
 	text := "it has heard nothing from there for " + span(p.end-heard)
-	loss, isLost := firstMatch(w.x.links.Losses(p.conn.host, heard, p.end), func(l linkload.Loss) bool { return l.From == p.conn.peer && l.To == p.conn.host })
+	loss, isLost := firstMatch(w.x.links.Losses(p.conn.host, heard, p.end), func(l linkload.Loss) bool {
+		return l.From == p.conn.peer && l.To == p.conn.host && !l.Ack && !l.Check // those are no frames
+	})
 	if !isLost {
 		return text
 	}

@@ -168,11 +168,8 @@ func (w *storyBuilder) describeDisconnection(x wait, apart intervals) string {
 		return fmt.Sprintf(" (hosts %d and %d have had none yet)", x.from, x.to)
 	}
 	how := w.describeEnd(last)
-	if w.x.links != nil {
-		lost, found := firstMatch(w.x.links.Disconnects(last.host, last.open.end, last.open.end+1), func(d linkload.Disconnect) bool { return d.Peer == last.peer })
-		if found {
-			how = fmt.Sprintf("loses its connection to %s, because %v", w.peer(last.peer), lost)
-		}
+	if lost, found := w.disconnectOf(last); found {
+		how = fmt.Sprintf("loses its connection to %s, because %v", w.peer(last.peer), lost)
 	}
 	return fmt.Sprintf(" (at %s host %d %s)", clock(last.open.end), last.host, how)
 }

@@ -173,5 +173,6 @@ func newNetwork(s *Scenario, hosts int, native netsim.HostSet, seed, luck uint64
 	c.Native = &native
 	c.TabTimeout = n.TabTimeout
 	c.BurstyDownlinks = n.Downlinks != spec.StrictDownlinks
+	c.Packets = spec.CarriesPackets(n)
 	return netsim.New(c)
 }

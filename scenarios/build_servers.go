@@ -38,6 +38,7 @@ func (b *builder) setUpServers(net *netsim.Network) {
 		b.webRTC.Servers.Add(m.host)
 		b.signaling.Servers = append(b.signaling.Servers, sim.AddrOf(m.host))
 		if m.group.Signaling {
+			b.webRTC.Signaling.Add(m.host)
 			b.signaling.Services = append(b.signaling.Services, sim.AddrOf(m.host))
 		}
 		if m.group.Relay != nil {

@@ -80,6 +80,9 @@ func (b *builder) ratesOfSite(name string) (rates Rate) {
 
 func ignoredCongestion(b *builder, _ string) IgnoredSetting {
 	n := &b.scenario.Network
+	if n.Granularity == spec.ByPackets && !spec.CarriesPackets(n) {
+		return inPart("granularity: packets needs congestion control with the transport " + spec.WebRTC)
+	}
 	if n.KeepWindow && spec.CongestionOf(n) != netsim.SCTPWithoutRestart {
 		return inPart("keep-window needs the transport " + spec.RFC4960)
 	}
@@ -89,6 +92,9 @@ func ignoredCongestion(b *builder, _ string) IgnoredSetting {
 func ignoredTransport(b *builder, _ string) IgnoredSetting {
 	if !b.scenario.Network.Congestion {
 		return overridden("congestion control is off; add --set congestion=on")
+	}
+	if n := &b.scenario.Network; n.Granularity == spec.ByPackets && !spec.CarriesPackets(n) {
+		return inPart("granularity: packets needs the transport " + spec.WebRTC)
 	}
 	return IgnoredSetting{}
 }

@@ -99,6 +99,8 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 	ignored("network.file_rates", s.Network.FileRates || !s.Network.Bandwidth, "bandwidth: true implies it")
 	ignored("network.tab_timeout", followsBrowsers(&s.Network), "it applies only with congestion: true and transport: webrtc")
 	ignored("network.downlinks", s.Network.Congestion, "it applies only with congestion: true")
+	ignored("network.downlinks", !CarriesPackets(&s.Network) || s.Network.Downlinks != BurstyDownlinks, "with granularity: packets, downlinks are strict")
+	ignored("network.granularity", followsBrowsers(&s.Network), "it applies only with congestion: true and transport: webrtc")
 	ignored("network.transport", s.Network.Congestion, "it applies only with congestion: true")
 	for i, g := range s.Groups {
 		at := itemPath("groups", i)

@@ -173,6 +173,7 @@ func normalize(s *Scenario) {
 	choose(&s.Network.Kind, NetworkKinds())
 	choose(&s.Network.Transport, Transports())
 	choose(&s.Network.Downlinks, DownlinkModels())
+	choose(&s.Network.Granularity, Granularities())
 	choose(&s.Topology, Topologies())
 	choose(&s.Network.Times, LatencyTimes())
 	s.Network.Unit = cmp.Or(latencyfile.UnitName(s.Network.Unit), s.Network.Unit)

@@ -185,6 +185,8 @@ type Network struct {
 
 	Downlinks string `yaml:"downlinks,omitempty"` // with Congestion: strict, or bursty for downlinks that exceed their rates after idle time, as in plans that name neither; empty means strict
 
+	Granularity string `yaml:"granularity,omitempty"` // with the transport webrtc: messages, or packets to add needless retransmissions, ICE's consent checks and finite queues on downlinks, which matter on slow links; empty means messages
+
 	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // fractions of hosts behind each type of NAT; needs signaling
 	Connections int              `yaml:"connections,omitempty"` // needs signaling: connection limit of a browser; 0 means 500
 

@@ -30,6 +30,18 @@ const (
 	BurstyDownlinks = "bursty"
 )
 
+// The values of Network.Granularity. Stored plans and released generators name none, and mean ByMessages.
+const (
+	ByMessages = "messages"
+	ByPackets  = "packets"
+)
+
+// Granularities returns the values of Network.Granularity.
+func Granularities() []string { return []string{ByMessages, ByPackets} }
+
+// CarriesPackets reports whether a network is simulated packet by packet.
+func CarriesPackets(n *Network) bool { return followsBrowsers(n) && n.Granularity == ByPackets }
+
 // DownlinkModels returns the values of Network.Downlinks.
 func DownlinkModels() []string { return []string{StrictDownlinks, BurstyDownlinks} }
 
@@ -79,6 +91,9 @@ func withExplicitTransport(n Network) Network {
 	if !followsBrowsers(&n) || n.TabTimeout == BrowserTimeout {
 		n.TabTimeout = 0
 	}
+	if !followsBrowsers(&n) {
+		n.Granularity = ""
+	}
 	if n.Downlinks == StrictDownlinks {
 		n.Downlinks = ""
 	}
@@ -91,6 +106,9 @@ func checkTransport(n *Network) error {
 	}
 	if n.Downlinks != "" && !slices.Contains(DownlinkModels(), n.Downlinks) {
 		return NotOneOf("network.downlinks", n.Downlinks, DownlinkModels())
+	}
+	if n.Granularity != "" && !slices.Contains(Granularities(), n.Granularity) {
+		return NotOneOf("network.granularity", n.Granularity, Granularities())
 	}
 	if n.Transport == "" || slices.Contains(Transports(), n.Transport) {
 		return nil

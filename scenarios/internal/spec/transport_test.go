@@ -93,3 +93,30 @@ func TestTabTimeout(t *testing.T) {
 		t.Errorf("too long a timeout: %v", err)
 	}
 }
+
+func TestGranularity(t *testing.T) {
+	for network, want := range map[string]bool{
+		"congestion: true":                                           false,
+		"congestion: true, granularity: messages":                    false,
+		"congestion: true, granularity: Packets":                     true,
+		"granularity: packets":                                       false,
+		"congestion: true, transport: rfc4960, granularity: packets": false,
+	} {
+		s, err := readText("work: [{kind: chat}]\nnetwork: {" + network + "}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := s.YAML()
+		if err != nil {
+			t.Fatal(err)
+		}
+		again, err := readText(string(text))
+		if err != nil || CarriesPackets(&s.Network) != want || CarriesPackets(&again.Network) != want {
+			t.Errorf("%s: got %+v after printing: %v", network, again.Network, err)
+		}
+	}
+	_, err := readText("work: [{kind: chat}]\nnetwork: {congestion: true, granularity: bytes}")
+	if err == nil || !strings.Contains(err.Error(), "s.yaml:2") || !strings.Contains(err.Error(), "packets") {
+		t.Errorf("an unknown granularity: %v", err)
+	}
+}

@@ -32,6 +32,7 @@ type association struct {
 	sender   sctpSender
 	receiver sctpReceiver
 	consent  consent
+	header   int // of its SCTP packets
 
 	current *wireMessage // the outbox's first message, once it has been begun
 	offset  int          // bytes of it that have been sent
@@ -47,7 +48,11 @@ func (w *World) ensureAssociation(id HostID, c *conn) *association {
 			sender:   newSender(isTab, w.net.TabTimeout()),
 			receiver: sctpReceiver{ackAt: notDue},
 			consent:  newConsent(w.consentRules(id, c, isTab), int64(w.now), int64(there+back)),
+			header:   serverHeader,
 			wakeAt:   notDue,
+		}
+		if isTab && w.net.CongestionOf(c.peer) == netsim.DCSCTP {
+			o.association.header = tabHeader
 		}
 	}
 	return o.association
@@ -69,7 +74,7 @@ func (w *World) advanceAssociation(id HostID, h *host, c *conn) {
 	w.settleAssociation(id, h, c)
 }
 
-// sendChunks sends one burst.
+// sendChunks sends one burst. A tab's begins with any acknowledgement that it was delaying, even if no chunk follows.
 func (w *World) sendChunks(id HostID, h *host, c *conn) {
 	a := w.ensureAssociation(id, c)
 	s := &a.sender
@@ -82,7 +87,7 @@ func (w *World) sendChunks(id HostID, h *host, c *conn) {
 			}
 			chunks = w.fillPacket(id, h, c, packetRoom-bundled.size())
 		}
-		if chunks == nil && (bundled == nil || s.lost == 0 || !s.hasRoom()) { // a full chunk cannot share a packet
+		if chunks == nil && bundled == nil {
 			return
 		}
 		if bundled != nil {
@@ -91,7 +96,7 @@ func (w *World) sendChunks(id HostID, h *host, c *conn) {
 		if !a.consent.allowsData() { // SCTP is not told, and takes it for a loss
 			return
 		}
-		if w.departWire(id, h, c, &wirePacket{chunks: chunks, sack: bundled, prompt: s.wantsPromptAck()}) {
+		if w.departWire(id, h, c, &wirePacket{header: a.header, chunks: chunks, sack: bundled, prompt: s.wantsPromptAck()}) {
 			s.markDeparted(chunks)
 		}
 	}
@@ -133,7 +138,7 @@ func (w *World) settleAssociation(id HostID, h *host, c *conn) {
 	if a.receiver.ackAt <= now {
 		a.receiver.ackAt = notDue
 		if a.consent.allowsData() {
-			w.departWire(id, h, c, &wirePacket{sack: a.receiver.sack()})
+			w.departWire(id, h, c, &wirePacket{header: a.header, sack: a.receiver.sack()})
 		}
 	}
 	at := max(now, min(a.sender.timeoutAt, a.sender.probeAt, a.receiver.ackAt, a.consent.nextEvent(), a.givesUpAt()))
@@ -161,16 +166,16 @@ func (w *World) receiveWire(id HostID, h *host, c *conn, p *wirePacket) {
 	case stunAnswer:
 		a.consent.answered(now, p.checkedAt)
 	}
+	if p.sack != nil { // it precedes the packet's chunks
+		a.sender.takeSack(now, p.sack, len(c.out.list) > 0)
+		w.sendChunks(id, h, c)
+	}
 	complete, duplicates := a.receiver.receive(now, p)
 	if duplicates > 0 {
 		w.count(0, CountDuplicates, int64(duplicates))
 	}
 	for _, m := range complete {
 		w.queueMessage(id, h, c, m)
-	}
-	if p.sack != nil {
-		a.sender.takeSack(now, p.sack, len(c.out.list) > 0)
-		w.sendChunks(id, h, c)
 	}
 	w.settleAssociation(id, h, c)
 	if c.state == connClosing && c.out.isFinished() {

@@ -76,8 +76,6 @@ func (s *sctpSender) cost(bytes int) int {
 	return bytes
 }
 
-func (s *sctpSender) hasRoom() bool { return s.inFlight+s.cost(netsim.SegmentBytes) <= s.size }
-
 func (s *sctpSender) wantsPromptAck() bool { return s.tab && s.size < tabInitialWindow }
 
 // nextChunk returns how much of the rest of a message goes into a packet with some room left, if any.

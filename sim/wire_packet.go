@@ -7,7 +7,8 @@ import (
 
 // Sizes in bytes, above UDP.
 const (
-	recordHeader = 37 + 12 // a DTLS record with AES-GCM, and SCTP's common header
+	serverHeader = 37 + 12 // a record of DTLS 1.2 with AES-GCM, and SCTP's common header
+	tabHeader    = 22 + 12 // the same with DTLS 1.3, which two tabs agree on
 	chunkHeader  = 16      // of a DATA chunk, and of a SACK without gaps
 	gapBytes     = 4
 	packetRoom   = chunkHeader + netsim.SegmentBytes // for the chunks of one packet
@@ -18,6 +19,7 @@ const (
 
 // wirePacket is a UDP packet of an association. It and its messages never change once sent, so shards can share them.
 type wirePacket struct {
+	header int // serverHeader or tabHeader
 	chunks []dataChunk
 	sack   *sack
 	prompt bool // it asks for an acknowledgement without delay (RFC 7053)
@@ -74,7 +76,7 @@ func (p *wirePacket) size() int {
 	case stunAnswer:
 		return answerBytes
 	}
-	size := recordHeader + p.sack.size()
+	size := p.header + p.sack.size()
 	for i := range p.chunks {
 		size += chunkHeader + p.chunks[i].bytes
 	}

@@ -24,7 +24,7 @@ func (w *World) tapWirePassage(whole LinkPassage, p *wirePacket) {
 	whole.At, whole.Part = w.now, true
 	begin, reported := whole.End-whole.Occupied, 0
 	timeOf := func(bytes int) time.Duration { return whole.Occupied * time.Duration(bytes) / time.Duration(total) }
-	shared := recordHeader + w.net.BareHeader() // counts for the first chunk
+	shared := p.header + w.net.BareHeader() // counts for the first chunk
 	report := func(part LinkPassage) {
 		before := timeOf(reported)
 		reported += part.Size + part.Header

@@ -39,6 +39,7 @@ type call struct {
 	luck     uint64    // network seed
 
 	congestion netsim.Congestion // of the model
+	packets    bool              // it carries each packet
 	native     netsim.HostSet    // its hosts that are no tabs
 }
 
@@ -58,6 +59,7 @@ type outcome struct {
 func (c call) links() *netsim.Network {
 	cfg := netsim.Config{Seed: 1, Luck: c.luck, Hosts: 3, Sites: netsim.Fixed(c.rtt / 2), Up: c.uplink, Queue: 1 << 20, Header: 48}
 	cfg.Congestion = c.congestion
+	cfg.Packets = c.packets
 	cfg.Native = &c.native
 	if c.transfer != nil {
 		cfg.Up, cfg.Down = 1e6*c.transfer.Up, 1e6*c.transfer.Down

@@ -11,8 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
 const (
@@ -76,7 +74,7 @@ func TestTabTransfers(t *testing.T) {
 	for line := range bytes.Lines(must(os.ReadFile(chromiumFile))) {
 		var m tabMedian
 		check(json.Unmarshal(line, &m))
-		times[m.transfer] = comparison{m.Chromium, m.modelMillis(t, netsim.DCSCTP)}
+		times[m.transfer] = comparison{m.Chromium, m.modelMillis(t, false)}
 	}
 	for _, x := range all {
 		switch c, ok := times[x]; {
@@ -84,8 +82,10 @@ func TestTabTransfers(t *testing.T) {
 			t.Fatalf("%+v has no stored median; run this test with -measure", x)
 		case x.Loss == 0:
 			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.stack, 0.75, 1.25)
+			within(t, fmt.Sprintf("%+v, ms by packets", x), x.modelMillis(t, true), c.stack, 0.75, 1.25)
 		default:
 			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.stack, 1/1.5, 1.5)
+			within(t, fmt.Sprintf("%+v, ms by packets", x), x.modelMillis(t, true), c.stack, 1/1.5, 1.5)
 		}
 	}
 	checkManual(t, "TabTransfers", tabTables(times))
@@ -99,21 +99,26 @@ func (x transfer) trials() []trial {
 	return slices.Repeat([]trial{one}, max(leastTabRuns, int(x.runs())))
 }
 
-func measureChromium(t *testing.T, all []transfer) {
-	var trials []trial
-	for _, x := range all {
-		trials = append(trials, x.trials()...)
-	}
-	cmd := exec.CommandContext(t.Context(), "node", must(filepath.Abs("testdata/chromium.mjs")))
+// runChromium runs a script that reads and writes JSON.
+func runChromium(t *testing.T, script string, input, output any) {
+	cmd := exec.CommandContext(t.Context(), "node", must(filepath.Abs(script)))
 	cmd.Dir = t.TempDir()
-	cmd.Stdin = bytes.NewReader(must(json.Marshal(trials)))
+	cmd.Stdin = bytes.NewReader(must(json.Marshal(input)))
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatalf("%v: %v; scripts/setup.sh installs Chromium and playwright-core", cmd, err)
 	}
+	check(json.Unmarshal(out, output))
+}
+
+func measureChromium(t *testing.T, all []transfer) {
+	var trials []trial
+	for _, x := range all {
+		trials = append(trials, x.trials()...)
+	}
 	var times []float64
-	check(json.Unmarshal(out, &times))
+	runChromium(t, "testdata/chromium.mjs", trials, &times)
 	var lines bytes.Buffer
 	for _, x := range all {
 		own := times[:len(x.trials())]

@@ -9,12 +9,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// modelMillis returns the median time of the transfer in the simulator.
-func (x transfer) modelMillis(t *testing.T, model netsim.Congestion, native ...netsim.HostID) float64 {
+// modelMillis returns the median time of the transfer in the simulator, which carries whole messages or each packet.
+func (x transfer) modelMillis(t *testing.T, packets bool, native ...netsim.HostID) float64 {
 	message := make([]byte, max(usualMessage, x.Message))
 	return x.medianMillis(func(luck uint64) time.Duration {
 		c := x.call(luck)
-		c.congestion = model
+		c.congestion, c.packets = netsim.DCSCTP, packets
 		c.native = netsim.Hosts(native...)
 		a := &sender{transfer: x, message: message}
 		b := &receiver{transfer: x}

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
 var (
@@ -40,7 +38,7 @@ func TestTransferTimes(t *testing.T) {
 	}
 	times := map[transfer]comparison{}
 	for _, m := range storedMedians(t) {
-		times[m.transfer] = comparison{m.Pion, m.modelMillis(t, netsim.DCSCTP, caller)}
+		times[m.transfer] = comparison{m.Pion, m.modelMillis(t, false, caller)}
 	}
 	for _, x := range allTransfers() {
 		c, ok := times[x]
@@ -51,6 +49,7 @@ func TestTransferTimes(t *testing.T) {
 		case slices.Contains(otherTransfers(), x) && x.Idle == 0:
 		case x.Loss == 0:
 			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.stack, 0.75, 1.25)
+			within(t, fmt.Sprintf("%+v, ms by packets", x), x.modelMillis(t, true, caller), c.stack, 0.75, 1.25)
 		case x.Loss == 0.01:
 			within(t, fmt.Sprintf("%+v, ms", x), c.model, c.stack, 1/1.5, 1.5)
 		}

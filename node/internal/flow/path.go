@@ -95,6 +95,13 @@ func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 }
 
 // Answer takes the answer to a request, however late. It reports false for one that is unknown, or that a later one has overtaken.
+//
+// The connection is ordered, so all earlier requests have passed too. They leave the window, or each that the peer ignores would
+// narrow it for good.
+//
+// The queue that a request has met is its delay less the fastest answer. That answer must itself have met none. Otherwise a path
+// that opens on a full link takes the queue for distance and adds queueTarget to it, and so does each path after it. Where that may
+// have happened, the fastest answer counts only up to promptDelay, or up to the round trip that the node's own link has shown.
 func (p *Path) Answer(key Key, now time.Duration) bool {
 	i := slices.IndexFunc(p.pending, func(r Request) bool { return r.key == key })
 	if i < 0 {
@@ -155,17 +162,24 @@ func (p *Path) compareWithOthers(delay time.Duration, isFirst bool, now time.Dur
 
 // fitWindow sets the window to the bytes that would wait for queueTarget, given that some have taken a delay.
 func (p *Path) fitWindow(ahead int, delay, least time.Duration) {
+	// The window is the rate times a round trip and queueTarget. A smaller one leaves the link idle between answers, and a larger one
+	// only delays the probes and writes behind it. maxGrowth bounds the error of a few bytes that have passed in a burst.
 	fitting := min(int64(ahead)*int64(queueTarget+least)/int64(delay), int64(maxGrowth*ahead), maxWindow)
 	switch {
+	// Without a queue, the delay is mostly latency and ahead/delay is only a lower bound of the rate. The window must not shrink,
+	// or a sender with little to send would lose it. It allows twice what has passed, so that a long path finds its rate too.
 	case delay-least < promptDelay:
 		p.window = min(max(p.window, int(fitting), 2*ahead), maxWindow)
+	// With a queue, ahead/delay is the path's share of the link, and the window follows at once: gradual steps would each take a
+	// round trip of seconds. A small request is no measure. It has waited for other paths or a retransmission, and would close the window.
 	case ahead > smallBytes:
 		p.window = int(fitting)
 		p.hasQueued = true
 	}
 }
 
-// HasRoom reports whether the window allows another request. It always allows one.
+// HasRoom reports whether the window allows another request. It always allows one, since only an answer can widen the window.
+// Until a queue has shown, the paths share initialWindow: with one each, a node's first requests would fill a slow link many times over.
 func (p *Path) HasRoom(now time.Duration) bool {
 	if p.inFlight() == 0 || p.inFlight() < p.window {
 		return true

@@ -83,6 +83,13 @@ func (h contentHost) Download(peer step.Addr) *flow.Path {
 	return nil
 }
 
+func (h contentHost) Upload(peer step.Addr) *flow.Path {
+	if l := h.n.overlay.LinkTo(peer); l != nil && l.Version != 0 {
+		return l.Upload()
+	}
+	return nil
+}
+
 func (h contentHost) Uplink() *flow.Access   { return h.n.overlay.Uplink() }
 func (h contentHost) Downlink() *flow.Access { return h.n.overlay.Downlink() }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/carets"
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -20,6 +21,7 @@ type directState struct {
 	wallOrigin time.Duration // the wall clock less the monotonic one, when clocks were last compared
 	entropy    [32]byte
 	handlers   map[string]func(*journal.Log, []byte) // by topic
+	pings      []waitingPing                         // oldest first
 }
 
 // directOverhead is the most that a direct frame adds to its body.
@@ -35,17 +37,31 @@ func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel
 		return false
 	}
 	isChunk := topic == content.Topic && len(body) >= minChunkFrame
-	mustWait := isChunk && !l.Upload().TakeChunk(len(body), n.now.Mono)
-	if mustWait || !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
+	isCaret := topic == carets.Topic
+	switch {
+	case isChunk && !l.Upload().TakeChunk(len(body), n.now.Mono):
+		return false
+	case isCaret && !l.Upload().HasRoomForCaret(n.now.Mono):
+		return false
+	case !n.overlay.GrantsDirect(l, len(body)+directOverhead):
 		return false
 	}
 	f := &wire.Direct{Space: log.ID, Topic: []byte(topic), Body: body}
 	if isChunk {
-		n.overlay.SendData(l, f, len(body), n.out)
-	} else {
-		n.overlay.Send(l, channel, f, n.out)
+		n.sendChunk(l, f)
+		return true
+	}
+	n.overlay.Send(l, channel, f, n.out)
+	if isCaret {
+		n.overlay.Probe(l, n.out)
 	}
 	return true
+}
+
+// SetCall implements the host of package messenger.
+func (h host) SetCall(hasCall bool) {
+	h.n.overlay.Uplink().SetCall(hasCall)
+	h.n.overlay.Downlink().SetCall(hasCall)
 }
 
 func (h host) OnDirect(topic string, handle func(*journal.Log, []byte)) {
@@ -86,7 +102,11 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 		return
 	}
 	if topic == content.Topic {
-		n.content.OnFrame(l.Peer, l.Download(), log, f.Body)
+		if key, ok := content.PingAnswer(f.Body); ok {
+			n.onPingAnswer(l.Peer, key)
+		} else {
+			n.content.OnFrame(l.Peer, l.Download(), log, f.Body)
+		}
 		return
 	}
 	if topic == voting.Topic && feature.Checkpoints.InProtocol(n.cfg.Kernel.Max) {

@@ -213,6 +213,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 		n.onPacket(in)
 	case *step.Drained:
 		n.overlay.Drained(in)
+		n.flushPings()
 		n.resumePulls(in.Conn)
 		n.content.Drained()
 	case *step.Timer:

@@ -17,7 +17,7 @@ func TestSlowLinks(t *testing.T) {
 		t.Fatalf("no stories: %v", err)
 	}
 	folder := t.TempDir()
-	for name, size := range map[string]int{"400kB.bin": 400_000, "2MB.bin": 2_000_000} {
+	for name, size := range map[string]int{"10s.bin": 30_000, "400kB.bin": 400_000, "2MB.bin": 2_000_000} {
 		data := make([]byte, size)
 		rand.NewChaCha8([32]byte{}).Read(data)
 		if err := os.WriteFile(filepath.Join(folder, name), data, 0o600); err != nil {

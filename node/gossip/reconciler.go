@@ -162,7 +162,7 @@ func (s *spaceSync) nextPartner() (next *partner) {
 			continue
 		}
 		p, pause := s.partner(l), 1
-		if s.isQuietAnchor(p) {
+		if s.isQuietAnchor(p) || s.awaitsTurnToPoll(p) {
 			continue
 		}
 		if p.agreedCount == s.log.Count() && p.sentCount == p.agreedCount {
@@ -231,6 +231,7 @@ func (s *spaceSync) sendFrontier(p *partner, pulled wire.IDs) {
 	p.repeats++
 	if p.sentCount != n {
 		p.repeats = 0
+		p.hasSentNews = p.sentPeriod >= 0
 	}
 	if p.sentPeriod, p.sentCount = s.periods, n; p.link.Version < wire.V3 {
 		s.g.sendHeads(p.link, s.log, s.out)
@@ -244,7 +245,8 @@ func (s *spaceSync) sendFrontier(p *partner, pulled wire.IDs) {
 			f.Heads = f.Heads.Add(id)
 		}
 	}
-	if pulled != nil || s.isQuietAnchor(p) || s.isListener(p) {
+	if pulled != nil || s.isQuietAnchor(p) || s.isListener(p) || s.owesAnswer(p) {
+		p.isPollOpen = false
 		s.send(p, f)
 	} else {
 		s.g.overlay.Send(p.link, step.Unreliable, f, s.out)

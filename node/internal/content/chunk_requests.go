@@ -222,6 +222,9 @@ func (s *Store) hasRoom(d *download, x *source) bool {
 		owed += other.count(func(from *source) bool { return from.Holder == x.Holder })
 	}
 	path := s.pathOf(x)
+	if path != nil && !path.HasRoomForChunk(s.Host.Now()) {
+		return false
+	}
 	return path == nil || owed < maxWindow && path.HasSharedRoom(s.Host.Now()) || owed == 0 && s.hasRoomForEachSource(path)
 }
 
@@ -268,6 +271,9 @@ func (s *Store) probeIfSilent(d *download, x *source) bool {
 // probeSource asks a store for block 0 or pingBlock. While its connection may carry the last such request, the pause before
 // the next doubles.
 func (s *Store) probeSource(d *download, x *source, number int) {
+	if number == 0 && s.Host.Downlink().HasCall() { // the call's window needs a round trip that no block has delayed
+		s.want(d, x, pingBlock)
+	}
 	request, sent := s.want(d, x, number)
 	if !sent {
 		return

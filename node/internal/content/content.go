@@ -66,6 +66,8 @@ type Host interface {
 	LinkVersion(step.Addr, *journal.Log) uint8
 	// Download returns the path of the link on which SendDirect would reach a peer, or nil if there is none.
 	Download(step.Addr) *flow.Path
+	// Upload is Download for the other direction.
+	Upload(step.Addr) *flow.Path
 	// HeardAt returns when the last packet of a peer arrived, or 0 if there is no link to it.
 	HeardAt(step.Addr) time.Duration
 	// LastHeardAt is HeardAt for the peer that was heard last.
@@ -101,6 +103,7 @@ type Store struct {
 	keysMade  uint64
 	uses      uint64           // the clock of the cache
 	served    int              // the chunks that it has sent
+	pings     uint64           // that it has made with Ping
 	commits   map[uint64]write // in flight, by id
 	downloads []*download
 	outbox    []outgoing

@@ -223,7 +223,7 @@ func (s *Store) scheduleTick() {
 	})
 }
 
-// Drained must be called when a link has regained send credit.
+// Drained must be called when a link has regained send credit, or a Ping has been answered.
 func (s *Store) Drained() { s.flushOutbox() }
 
 // flushOutbox sends the waiting frames that it can, in their order for each peer.

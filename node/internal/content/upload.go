@@ -188,6 +188,9 @@ func (s *Store) hadSpareUplink(it *item) bool {
 	if !uplink.WasIdleSince(u.probedAt) || uplink.IsCongested(now) {
 		return false
 	}
+	if path := s.Host.Upload(u.peer); path != nil && !path.HasRoomForChunk(now) { // the room that is left belongs to a call
+		return false
+	}
 	chunks := s.served - u.servedAt
 	return chunks == 0 || s.Host.UplinkQueue(it.log) < (now-u.probedAt)/time.Duration(chunks)/2
 }

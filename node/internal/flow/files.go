@@ -38,7 +38,7 @@ func (a *Access) IsReserved(now time.Duration) bool { return now < a.files.reser
 // TakeChunk reports whether a chunk of a file may be pushed now.
 func (p *Path) TakeChunk(bytes int, now time.Duration) bool {
 	a, f := p.access, &p.access.files
-	if p.IsBackedUp(now) || a.IsReserved(now) && now < f.shareAt {
+	if !p.HasRoomForChunk(now) || p.IsBackedUp(now) || a.IsReserved(now) && now < f.shareAt {
 		return false
 	}
 	isTaken := f.holder != nil && now < f.lastSend+turnPause && now < f.turnSince+longestTurn

@@ -57,6 +57,7 @@ type Access struct {
 	queue             // its order is only roughly that of the link, since the connections take turns
 	delivered int64   // bytes of the requests that have passed their paths
 	busy      []*Path // includes all with requests under way
+	budget    linkBudget
 
 	delay, delayAt time.Duration // of small requests, and when that was measured
 	rate           int64         // in bytes per second; 0 if it has not been measured

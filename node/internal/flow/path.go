@@ -46,6 +46,7 @@ type Path struct {
 
 	pushed     pushed
 	burst      burst
+	budget     pathBudget
 	lastSentAt time.Duration // of a request
 
 	window     int  // bytes that may be in flight
@@ -133,6 +134,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	if key.Kind == Pack {
 		p.fitWindowToBurst(&r, delay, least, now)
 	}
+	p.updateBudget(&r, delay, now)
 	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: max(delay-least-p.rampTime(&r), 0), isFirst: isFirst})
 	return true
 }

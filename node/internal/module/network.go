@@ -17,6 +17,7 @@ type Network interface {
 	//   - before a link to the peer is open, which it dials
 	//   - if the peer lacks protocol 4 or does not replicate the space
 	//   - while the link has no send credit, or is over its rate
+	//   - if it is a chunk or a caret for which the budget of the link has no room
 	SendDirect(peer step.Addr, log *journal.Log, topic string, channel step.Channel, body []byte) bool
 	// OnDirect registers the handler of a topic until the node restarts. Frames without a handler are dropped. The
 	// handler must not modify the body.

@@ -63,13 +63,13 @@ type space struct {
 func Module() module.Module {
 	m := module.StatefulOn("carets", newCarets, module.Handlers[*carets]{"share_caret": (*carets).share, "view_carets": (*carets).view})
 	m.MinProtocol = wire.V5
-	m.WakesOn = topic // a node without a client forwards carets too
+	m.WakesOn = Topic // a node without a client forwards carets too
 	return m
 }
 
 func newCarets(h host) *carets {
 	c := &carets{host: h, spaces: map[*journal.Log]*space{}}
-	h.OnDirect(topic, func(log *journal.Log, body []byte) { c.in(log).onFrame(body) })
+	h.OnDirect(Topic, func(log *journal.Log, body []byte) { c.in(log).onFrame(body) })
 	return c
 }
 

@@ -13,7 +13,8 @@ import (
 // SigningContext precedes each message that is signed, so that no signature of a caret can serve as another.
 const SigningContext = "lgos-caret-1"
 
-const topic = "caret"
+// Topic is that of the direct frames with carets. The node drops one that would have to wait.
+const Topic = "caret"
 
 // Limits of the flood.
 const (
@@ -139,6 +140,6 @@ func (x *space) remember(r *record, f *frame) {
 func (x *space) flood(f *frame) {
 	body := f.encode()
 	for _, peer := range x.host.CaretNeighbours(x.log) {
-		x.host.SendDirect(peer, x.log, topic, step.Reliable, body) // the next renewal makes up for a loss
+		x.host.SendDirect(peer, x.log, Topic, step.Reliable, body) // the next renewal makes up for a loss
 	}
 }

@@ -22,6 +22,8 @@ type host interface {
 	content.Provider
 	Rights() *rights.Rights
 	IsModel(job string) bool
+	// SetCall tells the node whether it speaks or listens to another host. Files then yield its link.
+	SetCall(hasCall bool)
 	// AuthorUnasked is Author without a request or replies.
 	AuthorUnasked(*journal.Log, op.Draft) error
 }

@@ -91,6 +91,7 @@ func (m *media) refresh(c *session) bool {
 	if !ok || self != c.self {
 		c.ended, c.queue, c.unreported, c.heard = true, nil, nil, nil
 		m.sessions = slices.DeleteFunc(m.sessions, func(x *session) bool { return x == c })
+		m.reserveLink()
 		m.report(c, "ended")
 		m.endPlayer(c)
 		return false
@@ -102,9 +103,16 @@ func (m *media) refresh(c *session) bool {
 	}
 	if !slices.Equal(c.peers, others) {
 		c.peers = slices.Clone(others)
+		m.reserveLink()
 	}
 	c.operations = c.log.Count()
 	return true
+}
+
+// reserveLink makes files yield for as long as any session has a peer. Pauses count too: a queue that files built in one would delay
+// the first words after it.
+func (m *media) reserveLink() {
+	m.host.SetCall(slices.ContainsFunc(m.sessions, func(c *session) bool { return len(c.peers) > 0 }))
 }
 
 func (m *media) refreshSessions() {

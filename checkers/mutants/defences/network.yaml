@@ -104,6 +104,25 @@
   untested: No built-in scenario floods a slow link. The plan hoarder-fills-a-slow-downlink does.
   test: TestWastefulPeerIsBannedOnlyOnACongestedLink
 
+- defence: During a call, files keep the queue of the link short.
+  file: node/internal/flow/budget.go
+  mutants: [link-budget-files-ignore-calls]
+  test: TestChunksYieldToACall
+
+- defence: The idle spaces of a connection take turns to poll.
+  file: node/internal/flow/budget.go
+  mutants: [link-budget-polls-in-every-space]
+  test: TestPollsTakeTurns
+
+- defence: The periodic walks of several spaces end at a long queue.
+  file: node/membership.go
+  mutants: [link-budget-walks-in-every-space]
+
+- defence: A caret that would wait is dropped.
+  file: node/internal/flow/budget.go
+  mutants: [link-budget-carets-wait]
+  test: TestCaretsPauseForAQueue
+
 - defence: An unused link is closed after a timeout.
   file: node/overlay/connection_pool.go
   untested: Redundant as a defence with the cap on links; an idle link below the cap breaks no promise.

@@ -101,7 +101,8 @@ func (d *Checker) checkTimely(e *sim.Event, t *trackedOp, saved time.Duration) {
 	}
 	x, due := &d.props.excuses, d.deadline(t, saved, e.Host)
 	excuse := cmp.Or(x.outsideCore.If(!d.History.Truth.InCore(e.Host)), x.authorOutsideCore.If(!d.History.Truth.InCore(t.op.Host)))
-	p.FailUnless(excuse, report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Want("by %v", due).Got("%v", at),
+	v := report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Known(d.History.Conns.Stalls.DefectOfPolls(e.Host, t.op.Host))
+	p.FailUnless(excuse, v.Want("by %v", due).Got("%v", at),
 		"operation %s (%s), authored at %v by host %d, reached host %d late", t.op, t.op.Kind, t.op.At, t.op.Host, e.Host)
 }
 

@@ -80,7 +80,7 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 		p.Skip("hosts with only Byzantine anchors")
 	default:
 		p.Check()
-		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size).Known(o.probeDefect(inside, outside)),
+		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size).Known(o.splitDefect(inside, outside)),
 			"no path through honest hosts led from host %d to host %d in space %s after %v without faults",
 			outside, inside, decode.ShortID(space), o.repairTime())
 	}

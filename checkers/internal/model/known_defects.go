@@ -231,3 +231,29 @@ func (s *Stranded) Defect(o *Operation) (gap *truth.KnownGap) {
 	}
 	return gap
 }
+
+// DefectOfPolls returns the known defect by which the polls of many spaces fill the link of one of some hosts, or nil. The host or any
+// of its peers may have it.
+func (s *Stalls) DefectOfPolls(hosts ...sim.HostID) *truth.KnownGap {
+	const ratePerSpace = 6400 // in bit/s; with the defect, ten spaces fit on the slowest link
+	if s.truth.Net.Rates == nil {
+		return nil
+	}
+	for _, h := range hosts {
+		up, down := s.truth.Net.Rates(h)
+		isFilled := func(rate float64) bool {
+			return isSlow(rate) && rate < float64(ratePerSpace*len(s.truth.Host(h).Spaces))
+		}
+		if !isFilled(up) && !isFilled(down) {
+			continue
+		}
+		for _, end := range append(s.Peers(h), h) {
+			for _, release := range truth.ReleasesOf(s.truth.Host(end)) {
+				if gap := truth.GapOf(release, truth.PollsEverySpace); gap != nil {
+					return gap
+				}
+			}
+		}
+	}
+	return nil
+}

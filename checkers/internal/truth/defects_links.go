@@ -7,6 +7,7 @@ const (
 	RepeatsQueuedRequests Gap = "repeats-queued-requests"
 	FloodsSlowLinks       Gap = "floods-slow-links"
 	DropsDistantPeers     Gap = "drops-distant-peers"
+	PollsEverySpace       Gap = "polls-every-space"
 )
 
 func linkDefects() (rows []KnownGap) {
@@ -16,6 +17,11 @@ func linkDefects() (rows []KnownGap) {
 			What:       "drops a quiet neighbour to which a round trip takes over 5 s",
 			Properties: []string{"overlay/connectivity"},
 			Instead:    "The deadlines for delivery and durability still apply.",
+		}, KnownGap{
+			Gap: PollsEverySpace, Build: build, FixedIn: "after " + released.V06,
+			What:       "polls its peers in each space separately, which fills a slow link that is in many spaces",
+			Properties: []string{"delivery/timely-delivery", "overlay/connectivity"},
+			Instead:    "These properties hold for hosts that have at least 6.4 kbit/s for each of their spaces.",
 		})
 	}
 	for _, build := range []string{released.V03, released.V04, released.V05} {

@@ -209,7 +209,7 @@ func plants() []planted {
 			s.Sign(2, request, hers)
 			s.Refuse(2, theirs, hers)
 		}},
-		{"a user who has no room beside what nobody needs", "durability", "durability/room-for-own-writes:", nil, func(s *checktest.Fixture) {
+		{"a user who has no room beside what nobody needs", "durability", "durability/room-for-own-writes:", allHonest, func(s *checktest.Fixture) {
 			s.Message(3, "theirs")
 			request := s.Ask(2, map[string]any{"do": "send_message"})
 			hers := s.Signers[1].Write(s.Space, "send_message", nil, []any{[]any{0, "Message"}}, s.Heads...)
@@ -370,6 +370,9 @@ func plants() []planted {
 		}},
 	}
 }
+
+// allHonest is for faults that a Byzantine host would excuse.
+func allHonest(t *truth.Truth) { t.Hosts[5].Honest, t.Hosts[5].Liar = true, "" }
 
 // TestPlantedFaultsAreFound plays each fault alone. Its judge must find it in the words that say what it is.
 func TestPlantedFaultsAreFound(t *testing.T) {

@@ -24,7 +24,10 @@ func (n *Node) onGossip(l *overlay.Link, f *wire.Gossip) {
 		n.drop(l, "a space that is not shared", 0)
 		return
 	}
-	n.broadcast.Gossip(l, f, func(raw []byte) { n.receiveUnprompted(log, l, [][]byte{raw}) })
+	n.broadcast.Gossip(l, f, func(raw []byte) {
+		n.overlay.NoteBroadcast(l, len(raw))
+		n.receiveUnprompted(log, l, [][]byte{raw})
+	})
 	n.scheduleRepair(log)
 }
 

@@ -268,7 +268,7 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 	if s.asking = len(withheld) > 0; !s.asking {
 		return
 	}
-	if n.overlay.IsSparingDownlink() && n.reconciler != nil && n.reconciler.IsFarBehind(l) { // the proofs are probably among what it lacks
+	if n.overlay.IsLeaf() && n.reconciler != nil && n.reconciler.IsFarBehind(l) { // the proofs are probably among what it lacks
 		host{n}.After(timing.LongestSilence, func() { n.askForWithheld(s) })
 		return
 	}
@@ -291,7 +291,7 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 	}
 	const maxDoublings = 4
 	pause := timing.Retry << min(s.inVain/max(2*len(links), 1), maxDoublings)
-	if n.overlay.IsSparing() { // the last answer may still be queued
+	if n.overlay.IsLeaf() { // the last answer may still be queued
 		pause = max(pause, timing.LongestSilence)
 	}
 	host{n}.After(pause, func() { n.askForWithheld(s) })

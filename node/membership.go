@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"math/rand/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -42,6 +43,7 @@ func (n *Node) newOverlay(in *step.Boot, spaces []op.SpaceID, contacts []overlay
 	cfg := overlay.Config{
 		Versions: n.cfg.Kernel, Spaces: spaces, Contacts: contacts, Dials: dialsPerSpace, Least: n.cfg.Receipts, Degree: n.degree(),
 		Membership: n.membership(), Static: n.cfg.StaticPeers, Random: n.random, Changed: n.onNeighbourChanged, Closed: n.onLinkClosed,
+		Leaf: n.leafMode(), Bridged: n.onBridged,
 	}
 	if cycle := cfg.Membership.Cycle; cycle > 0 {
 		n.scheduler.Every(maintainMembership, cycle/overlay.Ticks, n.out)
@@ -50,6 +52,24 @@ func (n *Node) newOverlay(in *step.Boot, spaces []op.SpaceID, contacts []overlay
 		return n.newSignaledOverlay(cfg)
 	}
 	return overlay.New(cfg)
+}
+
+func (n *Node) leafMode() overlay.LeafMode {
+	switch {
+	case n.cfg.Replication.Beacon != 0 || n.cfg.Timekeeper != nil || n.cfg.ServiceIdentity != nil:
+		return overlay.NeverLeaf
+	case n.cfg.Leaf:
+		return overlay.AlwaysLeaf
+	}
+	return overlay.LeafWhenSlow
+}
+
+// onBridged lets the layers use a leaf's new bridge.
+func (n *Node) onBridged(l *overlay.Link, space op.SpaceID) {
+	n.activeViewChanged = true
+	if feature.ProtocolLayers.InProtocol(l.Version) {
+		n.reconciler.Greet(l, space, n.now.Mono, n.out)
+	}
 }
 
 // maintainLinks dials the links that the node lacks, and schedules itself again if the overlay has to wait.

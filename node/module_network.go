@@ -46,6 +46,9 @@ func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel
 	case !n.overlay.GrantsDirect(l, len(body)+directOverhead):
 		return false
 	}
+	if isChunk || channel == step.Unreliable {
+		l.StreamedAt = n.now.Mono
+	}
 	f := &wire.Direct{Space: log.ID, Topic: []byte(topic), Body: body}
 	if isChunk {
 		n.sendChunk(l, f)

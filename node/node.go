@@ -53,6 +53,10 @@ type Config struct {
 	// Membership.Active must exceed their number. Before kernel 3 a node dials only contacts anyway, but at most four.
 	StaticPeers bool
 
+	// Leaf keeps the node out of the mesh, as it otherwise stays only while its link is too slow. It has no effect before kernel 3,
+	// on a server, or with StaticPeers.
+	Leaf bool
+
 	Broadcast gossip.Policy // for links of protocol 3; without a strategy, the default policy applies
 
 	Models map[string][32]byte // the SHA-256 of the model of each compute kernel that needs one
@@ -255,6 +259,7 @@ func (n *Node) endStep(in step.Input) {
 	for n.agents.Flush(out) { // a run may have submitted a task
 		n.tasks.Flush()
 	}
+	n.overlay.Advance(out)
 	before := n.journal.Revision()
 	n.advanceReplication(in)
 	if n.journal.Revision() != before { // the node's own voter has made a checkpoint, which may erase text

@@ -15,6 +15,9 @@ func (n *Node) onPacket(in *step.Packet) {
 	if l == nil || !n.overlay.Heard(l, n.out) {
 		return
 	}
+	if in.Channel == step.Reliable {
+		n.overlay.NoteReliable(len(in.Bytes))
+	}
 	if frame, ok := n.overlay.Receive(l, in, n.out); ok {
 		n.onFrame(l, in.Channel, frame)
 		n.overlay.BanIfWasteful(l, n.out)

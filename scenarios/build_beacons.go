@@ -27,6 +27,9 @@ func (c *layout) placeBeacons(s *Scenario) error {
 		if g.Service && (!g.Beacon || g.Keeper || spec.OldestRelease(s, g) < wire.V4) {
 			return fmt.Errorf("groups[%d].service: only full beacons of node release 4 or later run services: set beacon: true, and no older release", i)
 		}
+		if g.Leaf && (g.Beacon || spec.TopologyOf(s) != "") {
+			return fmt.Errorf("groups[%d].leaf: a beacon or a host of a fixed topology is never a leaf: remove the key", i)
+		}
 		if g.Keeper && !g.Beacon {
 			return fmt.Errorf("groups[%d].keeper: only beacons keep a priority subgraph: add beacon: true", i)
 		}

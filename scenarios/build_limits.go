@@ -35,7 +35,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Rates:      net.Rates,
 	}
 	m := spec.MembershipOf(s.Node)
-	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout}
+	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout, LeafStay: timing.LeafStay}
 	t.Net.Between = func(a, b netsim.HostID) time.Duration {
 		return time.Duration((1+s.Network.Jitter)*float64(max(net.Latency(a, b), net.Latency(b, a)))) + s.Network.JitterTime + queue
 	}

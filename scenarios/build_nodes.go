@@ -35,7 +35,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
 		cfg := node.Config{
-			Store: b.store, Models: models, Signaling: b.signaling, StaticPeers: b.topology != nil,
+			Store: b.store, Models: models, Signaling: b.signaling, StaticPeers: b.topology != nil, Leaf: m.group.Leaf,
 			Kernels: kernels, Agents: agents, Self: sim.AddrOf(m.host), Profile: deviceprofile.Name(m.group.Device), Page: page,
 			Membership: overlay.Membership(spec.MembershipOf(b.scenario.Node)),
 			Fanout:     spec.Fanout(b.scenario.Node), Period: spec.GossipPeriod(b.scenario.Node), Heads: headComparisons, Receipts: b.scenario.Node.Quorum(), Jobs: jobs, Index: m.group.Index,

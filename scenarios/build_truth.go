@@ -25,6 +25,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 		b.addLauncherTruth(&h, m)
 		h.Device = deviceprofile.Name(m.group.Device)
 		h.Absent = m.absent
+		h.Leaf = m.group.Leaf
 		for _, k := range m.spaces {
 			if m.absent {
 				break

@@ -175,7 +175,7 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 			for _, m := range f.Ops {
 				if e, ok := t.log.Find(m.ID); ok && b.overlay.Grants(l, len(e.Op.Bytes)) {
 					p.cancel(m.ID)
-					t.enqueue(p, queuedOp{op: e.Op, hops: m.Hops, isRequested: true})
+					t.enqueue(p, queuedOp{op: e.Op, hops: m.Hops})
 				}
 			}
 		}

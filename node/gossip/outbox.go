@@ -2,10 +2,8 @@ package gossip
 
 import (
 	"slices"
-	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
-	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -31,16 +29,12 @@ type outbox struct {
 	haves  []wire.Mention
 	wants  []wire.Mention
 	listed bool // it is in Broadcast.busy
-
-	havesSince time.Duration // when the oldest of haves was queued
 }
 
 // queuedOp is an operation and its hop count on arrival at the peer.
 type queuedOp struct {
 	op   *op.Operation
 	hops uint16
-
-	isRequested bool // the peer has asked for it
 }
 
 func priority(o *op.Operation) int {
@@ -61,9 +55,6 @@ func (t *Topic) Push(p *Peer, r *Rumour) {
 
 // Announce announces an operation to a peer, in the next batch for which the link has credit.
 func (t *Topic) Announce(p *Peer, m wire.Mention) {
-	if len(p.haves) == 0 {
-		p.havesSince = t.Now()
-	}
 	if t.node.limits.Allows(limits.AnnouncementsLimit, len(p.haves)+1) {
 		p.haves = append(p.haves, m)
 	}
@@ -109,7 +100,6 @@ func (b *Broadcast) markBusy(p *Peer) {
 // and links share the uplink. A link without credit carries no announcements, so an overloaded node attracts no further
 // requests.
 func (b *Broadcast) send() {
-	b.withdrawCopies()
 	for k := range numPriorities {
 		for _, p := range b.busy {
 			for len(p.queues[k]) > 0 && p.Link.Roomy() && !b.holdsBack(p, k) {
@@ -120,15 +110,11 @@ func (b *Broadcast) send() {
 	if b.announceAt <= b.now {
 		b.announceAt = 0
 	}
-	if b.announceAt == 0 && len(b.busy) > 0 && b.isCongested() {
-		b.announceAt = b.now + max(b.policy.Batch, timing.AnnounceBatch)
-	}
 	b.busy = slices.DeleteFunc(b.busy, func(p *Peer) bool {
 		for len(p.wants) > 0 {
 			p.wants = b.sendMentions(p, (*wire.IWant)(&b.ihave), p.wants)
 		}
-		b.dropStaleAnnouncements(p)
-		for len(p.haves) > 0 && b.announceAt == 0 && p.Link.Roomy() && !p.Link.IsLagging(b.now) {
+		for len(p.haves) > 0 && b.announceAt == 0 && p.Link.Roomy() {
 			p.haves = b.sendMentions(p, &b.ihave, p.haves)
 		}
 		p.listed = p.bytes > 0 || len(p.haves) > 0
@@ -136,11 +122,25 @@ func (b *Broadcast) send() {
 	})
 }
 
+// holdsBack reports whether a peer's copies must wait for the window of its link, or for small ones there in any space. Without
+// the window, the neighbours of a slow peer would fill its downlink for minutes before it could leave the mesh.
+func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
+	if priority != priorityRights && p.Link.Upload().PushRoom(b.now) <= 0 {
+		b.overlay.Probe(p.Link, b.out) // the requests under way may never be answered
+		return true
+	}
+	holdsSmall := func(q *Peer) bool { return q.Link == p.Link && len(q.queues[prioritySmall]) > 0 }
+	return priority == priorityLarge && slices.ContainsFunc(b.busy, holdsSmall)
+}
+
 // push sends one frame of operations with priority k.
 func (b *Broadcast) push(p *Peer, k int) {
 	f, size := &b.gossip, 0
 	f.Space, f.Ops = p.topic.Space, f.Ops[:0]
-	most := b.pushRoom(p, k)
+	most := pushBytes
+	if k != priorityRights {
+		most = min(most, p.Link.Upload().PushRoom(b.now))
+	}
 	for _, x := range p.queues[k] {
 		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > most {
 			break

@@ -25,12 +25,20 @@ func (r *Reconciler) Repair(now time.Duration, out *step.Effects) (pending bool)
 		s := r.space(log)
 		if !log.Waits() {
 			s.missingParents = nil
-		} else if !s.busy() || s.turnHolder.suspect || s.turnHolder.pull.small() {
+		} else if s.mayRepair() {
 			s.repair()
 		}
 		pending = s.startNextPull() || log.Waits() || pending
 	}
 	return pending
+}
+
+// mayRepair reports whether missing parents may be requested beside the pulls, which may bring them too.
+func (s *spaceSync) mayRepair() bool {
+	if s.g.overlay.IsLeaf() {
+		return !slices.ContainsFunc(s.partners, s.isAwaited)
+	}
+	return !s.busy() || s.turnHolder.suspect || s.turnHolder.pull.small()
 }
 
 // repair requests the parents that were also missing at the last call and that the broadcast does not await. It asks

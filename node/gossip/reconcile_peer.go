@@ -17,10 +17,7 @@ type peerRecord struct {
 	pullsServed int           // in that window
 	opsServed   int           // in that window
 
-	turnedAwayAt time.Duration // since when its pulls have been turned away; 0 if they have not
-	firstLacked  uint32        // the first entry that it has lacked since then
-	servedUntil  time.Duration // it is not turned away before this time
-	waitsSince   time.Duration // for the session of another; 0 if it does not
+	waitsSince time.Duration // for the session of another; 0 if it does not
 
 	suspect      bool          // the last pull from it did not deliver what it had claimed
 	backoffUntil time.Duration // no pulls from it before this time

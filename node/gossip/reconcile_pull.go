@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -20,9 +21,9 @@ type pull struct {
 	claim wire.Frontier
 	count uint32 // size of the log at the start
 	since time.Duration
+	until time.Duration // it loses the turn then, however much it delivers
 	wait  flow.Stream
 
-	isAnswered bool
 	isOverflow bool // the claim named an operation that the causal buffer had no room for
 
 	cells  int   // number sent
@@ -40,8 +41,8 @@ type pull struct {
 // maxOwed is the bytes that a supplier may send before it learns that another has been faster.
 const maxOwed = 64 << 10
 
-// deadline returns when the pull is overdue, unless it delivers more. No supplier keeps the turn for longer than maxSyncDuration.
-func (x *pull) deadline() time.Duration { return min(x.wait.Deadline(), x.since+maxSyncDuration) }
+// deadline returns when the pull is overdue, unless it delivers more.
+func (x *pull) deadline() time.Duration { return min(x.wait.Deadline(), x.until) }
 
 // small reports whether a pull is expected to deliver little. Requests for missing parents do not wait for such pulls,
 // which follow each other without a gap on slow links.
@@ -60,13 +61,18 @@ func (s *spaceSync) startPull(p *partner) {
 	p.owed = maxOwed
 	x := &pull{
 		Session: wire.Session{Space: s.log.ID, Number: p.pulls},
-		claim:   p.claim.Frontier, count: uint32(s.log.Count()), since: s.now, wait: s.g.overlay.Downlink().Expect(syncTimeout, s.now),
+		claim:   p.claim.Frontier, count: uint32(s.log.Count()), since: s.now, until: s.now + maxSyncDuration,
+		wait: s.g.overlay.Downlink().Expect(s.patience(), s.now),
 	}
 	x.isOverflow = s.namesForgotten(&x.claim)
+	if !x.small() {
+		p.link.StreamedAt = s.now
+	}
 	p.pull, p.claim, s.turnHolder = x, nil, p
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
 	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt}
-	f.Gently = s.now < s.slowStartUntil || s.g.overlay.Uplink().IsDelayed(s.now)
+	isOpen := func(q *partner) bool { return q != p && q.pull != nil && !s.gone(q) } // its response may be in a queue
+	f.Gently = s.now < s.slowStartUntil || s.g.overlay.MayBeSlow() || slices.ContainsFunc(s.partners, isOpen) && !x.small()
 	if s.now < s.urgentUntil || x.isOverflow || x.claim.Count >= x.count+pushOps {
 		ahead := max(int64(x.claim.Count)-int64(x.count), pushOps)
 		f.Upto = uint32(min(int64(x.claim.Count)+ahead, uncounted))
@@ -75,6 +81,22 @@ func (s *spaceSync) startPull(p *partner) {
 		f.Heads = wire.IDsOf(heads...)
 	}
 	s.send(p, &f)
+	s.reportBacklog()
+}
+
+// reportBacklog tells the overlay if a large pull has the turn. A peer that has advertised falsely before is not believed.
+func (s *spaceSync) reportBacklog() {
+	if s.busy() && !s.turnHolder.pull.small() && !s.turnHolder.suspect {
+		s.g.overlay.NoteBacklog()
+	}
+}
+
+// patience returns the least silence after which a pull loses the turn. A leaf cannot afford the duplicates of a second pull.
+func (s *spaceSync) patience() time.Duration {
+	if s.g.overlay.MayBeSlow() {
+		return timing.LongestSilence
+	}
+	return syncTimeout
 }
 
 // releaseTurn takes the turn from a pull whose link has closed, and enters slow start. A relay may have closed the link
@@ -89,10 +111,6 @@ func (s *spaceSync) releaseTurn() {
 // onProgress serves the supplier's request if an honest supplier could have made it: at least a quarter more cells each
 // time, and no more cells than there are operations.
 func (s *spaceSync) onProgress(p *partner, f *wire.Progress) {
-	if x := p.pull; x != nil && x.Session == f.Session && !x.isAnswered {
-		x.isAnswered = true
-		s.g.overlay.Uplink().ObserveRoundTrip(p.link.Peer, x.since, s.now)
-	}
 	switch x := p.pull; {
 	case x == nil || x.Session != f.Session:
 	case f.State == wire.NeedCells && f.Cells <= min(wire.MaxCells, x.count) && int(f.Cells) > x.cells*5/4 && s.stillNeeded(p):
@@ -100,12 +118,37 @@ func (s *spaceSync) onProgress(p *partner, f *wire.Progress) {
 		s.charge(hashed)
 		x.cells = int(f.Cells)
 		s.send(p, &wire.Cells{Session: x.Session, Cells: cells})
+	case f.State == wire.More && s.g.overlay.IsLeaf() && x.received > x.resumed:
+		s.resumeAtLeaf(p)
 	case f.State == wire.More && (x.received > x.resumed || x.hasRepeated) && s.now < x.deadline():
-		x.resumed, x.hasRepeated = x.received, false
-		s.send(p, &wire.Resume{Session: x.Session})
+		s.resume(p)
 	default:
 		s.endPull(p)
 	}
+}
+
+func (s *spaceSync) resume(p *partner) {
+	x := p.pull
+	x.resumed, x.hasRepeated = x.received, false
+	p.link.StreamedAt = s.now
+	s.g.overlay.NoteBacklog()
+	s.send(p, &wire.Resume{Session: x.Session})
+}
+
+// resumeAtLeaf lets only one pull go on, which is the first that has delivered: two would bring the same operations. It keeps the turn
+// for as long as it delivers. A supplier that abuses this leaves the link without a queue, so that the leaf rejoins the mesh.
+func (s *spaceSync) resumeAtLeaf(p *partner) {
+	if s.turnHolder != p && s.busy() && s.turnHolder.pull.received > 0 {
+		p.pull = nil
+		return
+	}
+	x := p.pull
+	if x.until = s.now + maxSyncDuration; s.now >= x.deadline() {
+		s.endPull(p)
+		return
+	}
+	s.turnHolder = p
+	s.resume(p)
 }
 
 // onRanges sends the supplier fingerprints of what this node had in the ranges when the pull started.
@@ -215,7 +258,7 @@ func (s *spaceSync) endPull(p *partner) {
 // findSupplier returns a partner whose pull has lost the turn but delivers, or nil.
 func (s *spaceSync) findSupplier() *partner {
 	for _, p := range s.partners {
-		if p.pull != nil && p.pull.received > 0 && s.now < p.pull.deadline() && !s.gone(p) {
+		if s.isLive(p) && p.pull.received > 0 {
 			return p
 		}
 	}

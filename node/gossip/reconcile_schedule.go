@@ -27,7 +27,7 @@ type claim struct {
 }
 
 // onFrontier compares a neighbour's frontier with ours. If the neighbour has less than we had a full period ago, it is
-// sent our frontier, unless the uplink has no room for its pull anyway.
+// sent our frontier, unless its pull would be turned away.
 func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
 	p.lags++
 	if f.Count >= uint32(s.counts[1]) {
@@ -35,8 +35,11 @@ func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
 	}
 	s.noteListener(p)
 	if f.Digest == s.log.HeadsDigest() {
-		p.agreedCount = s.log.Count()
-	} else if p.lags > 0 && !s.g.overlay.Uplink().IsCongested(s.now) && !s.keepsLagging(p) {
+		p.agreedCount, p.toldLag = s.log.Count(), 0
+	} else if p.lags > 0 && !s.g.overlay.IsStoring() && !s.keepsLagging(p) {
+		s.sendFrontier(p, nil)
+	} else if s.g.overlay.IsLeaf() && !s.comparesOver(p.link, s.log.ID) && p.toldLag <= frontierRepeats {
+		p.toldLag++ // it has this node as an anchor, and polls less often once it knows that this node stays behind
 		s.sendFrontier(p, nil)
 	}
 	if !s.satisfied(f) {
@@ -100,11 +103,11 @@ func (s *spaceSync) countMissing(ids wire.IDs) (absent, expected int) {
 	return absent, expected
 }
 
-// isDue reports whether it is time to pull a claim's operations. That is immediately if no broadcast is in progress, or
-// if either end has just pulled a lot. Writes from behind a partition thus cross the overlay at 1.5 round trips per link.
+// isDue reports whether it is time to pull a claim's operations. That is immediately if no broadcast is in progress, at a
+// leaf, or if either end has just pulled a lot. Writes from behind a partition thus cross the overlay at 1.5 round trips per link.
 func (s *spaceSync) isDue(c *claim) bool {
 	pulled, awaited := s.countMissing(c.Pulled)
-	if s.now < s.urgentUntil || pulled > awaited && (s.now >= c.due || c.Count >= uint32(s.log.Count()+pushOps)) {
+	if s.now < s.urgentUntil || s.g.overlay.IsLeaf() || pulled > awaited && (s.now >= c.due || c.Count >= uint32(s.log.Count()+pushOps)) {
 		return true
 	}
 	if s.namesForgotten(&c.Frontier) {
@@ -135,8 +138,8 @@ func (s *spaceSync) startNextPull() (pending bool) {
 		}
 		return p.claim == nil
 	})
-	if len(s.claimants) == 0 || s.awaitsQueuedPulls() {
-		return len(s.claimants) > 0
+	if len(s.claimants) > 0 && slices.ContainsFunc(s.partners, s.isAwaited) {
+		return true
 	}
 	var next *partner
 	for _, p := range s.claimants {
@@ -152,31 +155,14 @@ func (s *spaceSync) startNextPull() (pending bool) {
 	return len(s.claimants) > 0
 }
 
-// awaitsQueuedPulls reports whether the responses to earlier pulls are probably in the queue before this node. Another pull would
-// only add the same operations to it.
-func (s *spaceSync) awaitsQueuedPulls() bool {
-	most := 2
-	if s.g.overlay.IsSparing() {
-		most = 1
-	} else if !s.g.overlay.Uplink().IsDelayed(s.now) {
-		return false
-	}
-	pulls := 0
-	for _, p := range s.partners {
-		if p.pull != nil && !s.gone(p) && s.now < p.pull.since+timing.LongestWait {
-			pulls++
-		}
-	}
-	return pulls >= most
-}
-
 // mayPullFrom reports whether a pull may start on a partner's link. While the peer owes a pull on another link, this one must have
-// shown that the peer outlived that request. Otherwise a dead peer would hold the turn once for each of its links.
+// shown that the peer outlived that request. Otherwise a dead peer would hold the turn once for each of its links. A leaf
+// waits for the answer itself, which may be far back in its queue.
 func (s *spaceSync) mayPullFrom(p *partner) bool {
 	isReady := p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy()
 	return isReady && !slices.ContainsFunc(s.partners, func(q *partner) bool {
 		isOwed := q.peerRecord == p.peerRecord && q.pull != nil && !s.gone(q)
-		return isOwed && p.claimedAt < q.pull.since+claimTransit
+		return isOwed && (p.claimedAt < q.pull.since+claimTransit || s.g.overlay.IsLeaf() && s.now < q.pull.since+timing.LeafRotation)
 	})
 }
 
@@ -195,5 +181,22 @@ func (s *spaceSync) rank(p *partner) time.Duration {
 
 // busy reports whether a pull has the turn.
 func (s *spaceSync) busy() bool {
-	return s.turnHolder != nil && s.now < s.turnHolder.pull.deadline() && !s.gone(s.turnHolder)
+	return s.turnHolder != nil && s.isLive(s.turnHolder)
+}
+
+// isAwaited reports whether a partner's pull keeps others from starting, even if an earlier one has taken its turn. It may have begun
+// before the node's link turned out to be slow.
+func (s *spaceSync) isAwaited(p *partner) bool {
+	switch {
+	case p.pull == nil || s.gone(p):
+		return false
+	case p.pull.received == 0 && s.g.overlay.MayBeQueued(p.pull.since):
+		return true
+	}
+	return !p.suspect && (s.isLive(p) || s.g.overlay.MayBeSlow() && s.now < p.pull.since+timing.LongestSilence)
+}
+
+// isLive reports whether a partner has a pull that is not overdue.
+func (s *spaceSync) isLive(p *partner) bool {
+	return p.pull != nil && s.now < p.pull.deadline() && !s.gone(p)
 }

@@ -61,16 +61,12 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 		s.finish(p, wire.Refused)
 		return
 	}
-	if s.wasJustTurnedAway(p) || s.servesAnother(p) { // finding the difference would take the link's time too
-		s.turnAway(p)
+	if s.turnsAway(p) { // finding the difference would take the link's time too
+		s.turnAway(p, f)
 		return
 	}
 	if lacks, ok := s.log.Beyond(f.Heads, f.Count); ok {
 		s.startSending(p, lacks)
-		return
-	}
-	if s.postponesSketch(f) {
-		s.turnAway(p)
 		return
 	}
 	if x.sketch.Salt != f.Salt {
@@ -80,23 +76,14 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 	s.askCells(p)
 }
 
-// turnAway sends a requester to another neighbour before the difference is known.
-func (s *spaceSync) turnAway(p *partner) {
+// turnAway sends a requester to another neighbour before the difference is known. A peer with fewer operations does not answer
+// frontiers, so its request is the only sign that it has others.
+func (s *spaceSync) turnAway(p *partner, f *wire.Pull) {
+	if absent, _ := s.countMissing(f.Heads); absent > 0 && p.pull == nil {
+		s.addClaim(p, &wire.Frontier{Count: f.Count, Heads: slices.Clone(f.Heads)})
+	}
 	p.server.isTurnedAway = true
 	s.send(p, &wire.Progress{Session: p.server.Session, State: wire.More})
-}
-
-// postponesSketch reports whether a node that is far behind, on a slow link, has just taken another requester's sketch. A sketch
-// grows with what this node lacks, so those of all neighbours would leave the link no time to catch up.
-func (s *spaceSync) postponesSketch(f *wire.Pull) bool {
-	if !s.g.overlay.IsSparingDownlink() || int(f.Count) < s.log.Count()+pushOps {
-		return false
-	}
-	if s.now < s.nextSketchAt {
-		return true
-	}
-	s.nextSketchAt = s.now + timing.LongestWait
-	return false
 }
 
 // serving returns the server of a session in progress, or nil.
@@ -122,9 +109,6 @@ func (s *spaceSync) askCells(p *partner) {
 }
 
 func (s *spaceSync) onCells(p *partner, f *wire.Cells) {
-	if x := p.server; x != nil && x.pullSession != nil && x.Session == f.Session {
-		s.g.overlay.Uplink().ObserveRoundTrip(p.link.Peer, x.active, s.now)
-	}
 	x := s.serving(p, f.Session)
 	if x == nil {
 		return

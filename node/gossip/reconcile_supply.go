@@ -16,14 +16,7 @@ import (
 // A supplier follows each pack but the last with More, which the requester answers with Resume. Those answers fit the link's
 // window, and the size of a pack, to the slower of the two ends. A More without a pack sends the requester to another neighbour.
 
-const (
-	slowStartBytes = 768 // operation bytes in the first frame in slow start; each later frame may be a quarter larger
-
-	// A supplier with a congested uplink serves one peer, and turns the others away. One that keeps coming back for the same
-	// operation has no other source, so it is served for a while.
-	turnAwayPeriod = 3 * syncTimeout
-	servicePeriod  = 2 * syncTimeout
-)
+const slowStartBytes = 768 // operation bytes in the first frame in slow start; each later frame may be a quarter larger
 
 // startSending starts to send the entries that the requester lacks, which must be sorted.
 func (s *spaceSync) startSending(p *partner, lacks []uint32) {
@@ -75,7 +68,7 @@ func (r *Reconciler) Drained(l *overlay.Link, now time.Duration, out *step.Effec
 func (s *spaceSync) sendPacks(p *partner) {
 	x := p.server
 	p.renewWindow(s.now)
-	isTurnedAway := len(x.remaining) > 0 && s.turnsAway(p)
+	isTurnedAway := s.g.overlay.IsStoring()
 	mayHaveMore := func() bool { return !isTurnedAway && p.opsServed < s.log.Count() }
 	hasRoom := func() bool {
 		return x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now)
@@ -123,19 +116,9 @@ func (s *spaceSync) sendPack(p *partner) {
 	s.send(p, pack)
 	x.unanswered++
 	s.g.overlay.Uplink().Reserve(s.now)
+	s.g.overlay.NoteBacklog()
 	path.Send(packKey(x.Session), len(b), s.now)
 	s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
-}
-
-// wasJustTurnedAway reports whether a requester would be turned away again, whatever it lacks.
-func (s *spaceSync) wasJustTurnedAway(p *partner) bool {
-	return p.turnedAwayAt != 0 && s.now < p.turnedAwayAt+turnAwayPeriod && s.hasOtherSource(p)
-}
-
-// hasOtherSource reports whether the uplink is busy with operations that a requester can soon get from their receivers.
-func (s *spaceSync) hasOtherSource(p *partner) bool {
-	isSupplied := func(q *partner) bool { return q != p && s.isServing(q) && q.server.isSending }
-	return p.link.Upload().IsCrowded(s.now) && (s.g.overlay.Uplink().IsSpreading(s.now) || slices.ContainsFunc(s.partners, isSupplied))
 }
 
 // isServing reports whether a partner has a session that makes progress.
@@ -144,36 +127,21 @@ func (s *spaceSync) isServing(p *partner) bool {
 	return x != nil && x.pullSession != nil && !x.isTurnedAway && s.now < x.active+timing.LongestSilence
 }
 
-// servesAnother reports whether a requester must wait for the session of another. Behind a standing queue, the sketches of all
-// neighbours would take much of the link. No requester waits for longer than timing.LongestWait.
-func (s *spaceSync) servesAnother(p *partner) bool {
-	isServed := func(q *partner) bool { return q != p && s.isServing(q) }
+// turnsAway reports whether a requester must get its operations elsewhere. A slow node sends a backlog to one place at a time: to the
+// peers that store its writes, or else to one requester. It turns nobody away for longer than that makes progress, since the
+// peers that store its writes may need their ancestors. No requester waits for another for longer than timing.LongestWait.
+func (s *spaceSync) turnsAway(p *partner) bool {
+	if s.g.overlay.IsStoring() {
+		return true
+	}
 	if p.waitsSince == 0 {
 		p.waitsSince = s.now
 	}
-	mayWait := s.now < p.waitsSince+timing.LongestWait
-	if mayWait && s.g.overlay.Uplink().IsDelayed(s.now) && slices.ContainsFunc(s.partners, isServed) {
+	isServed := func(q *partner) bool { return q != p && s.isServing(q) }
+	isSlow := s.g.overlay.MayBeSlow() || s.g.overlay.IsDraining()
+	if isSlow && s.now < p.waitsSince+timing.LongestWait && slices.ContainsFunc(s.partners, isServed) {
 		return true
 	}
 	p.waitsSince = 0
 	return false
-}
-
-// turnsAway reports whether a requester must get its operations from those that this node's uplink is busy with.
-func (s *spaceSync) turnsAway(p *partner) bool {
-	if !s.hasOtherSource(p) {
-		return false
-	}
-	first := p.server.remaining[0]
-	switch {
-	case s.now < p.servedUntil:
-		return false
-	case p.turnedAwayAt == 0 || first != p.firstLacked:
-		p.turnedAwayAt, p.firstLacked = s.now, first
-	case s.now >= p.turnedAwayAt+turnAwayPeriod:
-		p.turnedAwayAt, p.servedUntil = 0, s.now+servicePeriod
-		return false
-	}
-	s.g.overlay.Uplink().Reserve(s.now)
-	return true
 }

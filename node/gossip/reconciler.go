@@ -54,7 +54,6 @@ type spaceSync struct {
 	turnHolder     *partner      // its pull has the turn, unless overdue
 	urgentUntil    time.Duration // claims are due at once until then: a node that was far behind has missed the broadcast
 	slowStartUntil time.Duration // pulls start with small frames until then
-	nextSketchAt   time.Duration // see postponesSketch
 	missingParents map[op.ID]missingParent
 }
 
@@ -66,6 +65,7 @@ type partner struct {
 	sentCount        int    // the count in that frontier
 	repeats          int    // how often it has been sent that count before
 	lags             int    // how many of its frontiers in a row had less than this node a period before
+	toldLag          int    // how often this node, as a leaf, has answered its polls since they last agreed
 	advertisedCount  uint32 // in its last frontier
 	receivedFrontier bool   // it has sent its own frontier
 	agreedCount      int    // the count at which both ends last had the same operations
@@ -151,6 +151,7 @@ func (r *Reconciler) Compare(now time.Duration, out *step.Effects) {
 			s.sendFrontier(p, nil)
 		}
 		s.notify()
+		s.reportBacklog()
 	}
 }
 
@@ -194,7 +195,7 @@ func (r *Reconciler) sweep() {
 		s.dropRecords()
 		maps.DeleteFunc(s.missingParents, func(id op.ID, _ missingParent) bool { _, missing := s.log.Owing(id); return !missing })
 		for _, p := range s.partners {
-			if p.pull != nil && r.now >= p.pull.deadline()+maxSyncDuration {
+			if p.pull != nil && r.now >= p.pull.deadline()+maxSyncDuration && !r.g.overlay.MayBeQueued(p.pull.since) {
 				s.endPull(p)
 			}
 			if x := p.server; x != nil && x.pullSession != nil && r.now >= x.active+maxIdleSession {

@@ -75,9 +75,6 @@ func (b *Broadcast) takeCarried(c carriedOp) (x queuedOp, isQueued bool) {
 			return x, true
 		}
 	}
-	if b.isCongested() {
-		return b.takeAnnounced(c)
-	}
 	return x, false
 }
 

@@ -249,10 +249,6 @@ func (t *Topic) expire() time.Duration {
 // onOverdue lets the strategy ask the next peer that announced a rumour. After the last one, the operation is left to
 // reconciliation.
 func (t *Topic) onOverdue(r *Rumour) {
-	if t.node.overlay.Uplink().IsDelayed(t.Now()) { // no answer would come in time, so every announcer would send a copy
-		t.forget(r)
-		return
-	}
 	failed := r.asked
 	if r.asked = nil; failed != nil {
 		t.suspect(failed)

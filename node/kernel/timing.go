@@ -13,7 +13,7 @@ type Timing struct {
 	GossipPeriod, Flush, Repair, CatchUp                                  time.Duration
 	AnnounceBatch, AnnounceTimeout, TreeRebuild                           time.Duration
 	Retry, QuorumRound, QuorumPace, Hedge, BeaconSilence                  time.Duration
-	LongestSilence, LongestWait                                           time.Duration
+	LongestSilence, LongestWait, LeafStay                                 time.Duration
 	TaskTimeout                                                           time.Duration
 	BootVerify, BootReplay                                                time.Duration
 	TaskTries                                                             int
@@ -31,6 +31,6 @@ func (Version) Timing() Timing {
 		Retry: timing.Retry, QuorumRound: timing.QuorumRound, QuorumPace: timing.QuorumPace, Hedge: timing.Hedge,
 		BeaconSilence: timing.BeaconSilence, TaskTimeout: timing.TaskTimeout, TaskTries: timing.TaskTries,
 		BootVerify: timing.BootVerify, BootReplay: timing.BootReplay,
-		LongestSilence: timing.LongestSilence, LongestWait: timing.LongestWait,
+		LongestSilence: timing.LongestSilence, LongestWait: timing.LongestWait, LeafStay: timing.LeafStay,
 	}
 }

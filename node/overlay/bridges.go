@@ -57,6 +57,10 @@ func (v *view) maintainBridges(out *step.Effects) {
 	for _, l := range v.bridges {
 		l.lastUsed = v.now
 	}
+	if v.isLeaf {
+		v.renewBridges(out)
+		return
+	}
 	if v.countOutdated() == 0 {
 		return
 	}
@@ -119,11 +123,20 @@ func (v *view) offerBridge(l *Link) {
 	}
 	v.bridges, l.bridged = append(v.bridges, l), append(l.bridged, v.space)
 	v.trimBridges()
+	if v.isLeaf && v.cfg.Bridged != nil {
+		v.cfg.Bridged(l, v.space)
+	}
 }
 
 // trimBridges removes the bridges to neighbours, and then the oldest. It leaves one for each outdated neighbour, up to the
-// number of peers that a view or a write needs.
+// number of peers that a view or a write needs. A leaf has a number of its own.
 func (v *view) trimBridges() {
+	if v.isLeaf {
+		for len(v.bridges) > v.wantedBridges() {
+			v.removeBridge(v.bridges[0])
+		}
+		return
+	}
 	for _, l := range slices.Backward(v.bridges) {
 		if v.neighbour(l.Peer) != nil {
 			v.removeBridge(l)

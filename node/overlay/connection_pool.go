@@ -71,15 +71,14 @@ func (o *Overlay) Await(p step.Addr, out *step.Effects) *Link {
 // Pin sets the peers to which a link is always kept. Those without one are dialled at each tick (REP-1, SEC-5).
 func (o *Overlay) Pin(peers ...step.Addr) { o.pinned = append(o.pinned[:0], peers...) }
 
-// Pinned reports whether a link leads to a pinned peer or an anchor.
+// Pinned reports whether a link leads to a pinned peer or an anchor. A leaf has bridges instead of anchors.
 func (o *Overlay) Pinned(l *Link) bool {
-	return slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer) || o.isSampled(l)
+	return slices.Contains(o.pinned, l.Peer) || o.isAnchor(l.Peer) && !o.isLeaf || o.isSampled(l)
 }
 
 // Heard must be called for every packet. If the peer exceeds its frame rate, it closes the link and returns false (I16).
 func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	l.lastHeard, l.probedAt = o.now, 0
-	o.access.up.Hear(l.paths.probe, o.now)
 	if !o.hasMembership() || l.frames.take(o.now, frameInterval, frameBurst) {
 		return true
 	}
@@ -183,9 +182,9 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 	for i := len(o.links) - 1; i >= 0; i-- {
 		switch l := o.links[i]; {
 		case !l.up:
-		case l.Version == 0 && o.now >= l.since+helloTimeout, l.probedAt > 0 && o.now >= l.probedAt+probeTimeout+l.probeLead:
+		case l.Version == 0 && o.now >= l.since+helloTimeout, l.probedAt > 0 && o.now >= l.probedAt+o.probeTimeout()+l.probeLead:
 			o.closeLink(l, true, out)
-		case len(l.active) > 0:
+		case len(l.active) > 0 || o.isLeaf && len(l.bridged) > 0 && l.answersProbes():
 			o.probeIfQuiet(l, out)
 		case (l.dialed && l.idle(o.now) >= idleTimeoutOutbound || l.idle(o.now) >= idleTimeoutInbound) && !o.needed(l):
 			o.closeLink(l, false, out)
@@ -194,7 +193,17 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 	for _, p := range o.pinned {
 		o.linkTo(p, out)
 	}
-	o.dialAnchors(out)
+	if !o.isLeaf {
+		o.dialAnchors(out)
+	}
+}
+
+// probeTimeout returns how long a quiet peer has for its answer. At a leaf, the largest operation of another peer may be in its way.
+func (o *Overlay) probeTimeout() time.Duration {
+	if o.isLeaf {
+		return timing.LongestSilence
+	}
+	return probeTimeout
 }
 
 // probeIfQuiet probes a neighbour that has been quiet for half a cycle. A distant one, whose answer would miss probeTimeout, is probed

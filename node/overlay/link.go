@@ -21,6 +21,8 @@ type Link struct {
 	ClockOffset time.Duration
 	KnowsClock  bool
 
+	StreamedAt time.Duration // when it last carried a large pull, a chunk or a call's media; maintained by the caller
+
 	TakesReferences bool // the neighbour resolves references in a broadcast; maintained by the caller
 
 	expectedSpaces []op.SpaceID // the peer's spaces according to the contact list, until its Hello arrives
@@ -43,6 +45,7 @@ type Link struct {
 	lastHeard, lastUsed time.Duration // last packet; last use by either end (undecodable bytes are no use)
 	probedAt            time.Duration // when the peer was sent a liveness probe; 0 once it is heard from
 	probeLead           time.Duration // by which that probe was early; see probeIfQuiet
+	refusesUntil        time.Duration // it has refused an urgent neighbour request; it may be a leaf, whose link repeats would fill
 	helloDelay          time.Duration // from coming up until the peer's Hello
 	*budget                           // nil until it is up
 }
@@ -99,6 +102,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 			b = out.Copy(out.Scratch)
 			bytesOf[l.Version] = b
 		}
+		o.queue.noteSent(len(b))
 		if l.mustFragment(b) {
 			if fragmentsOf[l.Version] == nil {
 				fragmentsOf[l.Version] = wire.Fragments(b)
@@ -112,7 +116,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 }
 
 func (o *Overlay) sendBytes(l *Link, ch step.Channel, frame []byte, out *step.Effects) {
-	o.sentBytes += len(frame)
+	o.queue.noteSent(len(frame))
 	out.Scratch = frame
 	if l.mustFragment(frame) {
 		l.sendFragments(wire.Fragments(frame), out)

@@ -140,10 +140,8 @@ func (o *Overlay) Tick(out *step.Effects) {
 		v.maintainBridges(out)
 	}
 	o.maintainLinks(out)
-	o.updateSparing(out)
 	o.ticks++
 	for _, v := range o.views {
-		v.shed(out)
 		if o.ticks%Ticks == 0 {
 			v.cycle(out)
 		}
@@ -156,7 +154,7 @@ func (o *Overlay) Tick(out *step.Effects) {
 // fill requests neighbours for all views. It returns the delay until the next attempt; 0 means the next tick.
 func (o *Overlay) fill(out *step.Effects) (wait time.Duration) {
 	for _, v := range o.views {
-		if v.fill(out); v.size() < v.minActive && (len(v.requests) > 0 || v.pausedUntil > o.now) {
+		if v.fill(out); v.size() < v.minActive && !o.isLeaf && (len(v.requests) > 0 || v.pausedUntil > o.now) {
 			wait = backoffMin
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -69,9 +70,12 @@ func (s *neighbourSearch) takeRequest(l *Link) *neighbourRequest {
 // fill requests neighbours for the free slots: once per slot at low priority, then urgently. The last slot is left to
 // the random walk of each cycle.
 func (v *view) fill(out *step.Effects) {
+	if v.isLeaf {
+		return
+	}
 	size := v.size()
 	for _, w := range v.requests {
-		if v.now < w.since+requestGrace || v.dialsRarely() {
+		if v.now < w.since+requestGrace {
 			size++
 		}
 	}
@@ -79,7 +83,6 @@ func (v *view) fill(out *step.Effects) {
 	if !v.joined || v.now < v.joinedAt+requestGrace {
 		goal = v.minActive // the join's random walks bring the rest
 	}
-	goal = min(goal, v.wanted())
 	for ; size < goal && v.now >= v.pausedUntil; size++ {
 		lowPriority := v.refusals < v.maxActive-size
 		if !lowPriority && size == v.maxActive-1 {
@@ -129,7 +132,7 @@ func (v *view) isCandidate(p step.Addr) bool {
 	if v.cfg.Static && !slices.Contains(v.contacts, p) {
 		return false
 	}
-	if v.avoids(p) {
+	if l := v.LinkTo(p); v.avoids(p) || l != nil && v.now < l.refusesUntil && !v.cfg.Static {
 		return false
 	}
 	return p != 0 && v.neighbour(p) == nil && v.requestFor(p) == nil
@@ -137,7 +140,7 @@ func (v *view) isCandidate(p step.Addr) bool {
 
 // request starts a neighbour request and reports whether it could.
 func (v *view) request(p step.Addr, w neighbourRequest, out *step.Effects) bool {
-	if !v.isCandidate(p) || len(v.requests) >= 3*v.maxActive {
+	if v.isLeaf || !v.isCandidate(p) || len(v.requests) >= 3*v.maxActive {
 		return false
 	}
 	if w.link = v.linkTo(p, out); w.link == nil {
@@ -178,6 +181,7 @@ func (v *view) onNeighbourFound(p step.Addr) {
 
 func (v *view) onRefused(w *neighbourRequest) {
 	if v.refusals++; w.urgent {
+		w.link.refusesUntil = v.now + timing.LeafLinger
 		v.recordMiss()
 	}
 }
@@ -187,9 +191,6 @@ func (v *view) onRefused(w *neighbourRequest) {
 func (v *view) onUnreachable(p step.Addr, silent bool) {
 	if len(v.neighbours) > 0 {
 		v.remembered.onUnreachable(p)
-	}
-	if v.dialsRarely() {
-		v.pausedUntil = max(v.pausedUntil, v.now+backoffMax)
 	}
 	known := len(v.passive)
 	if !silent || len(v.neighbours) > 0 {
@@ -232,9 +233,6 @@ func (v *view) expire(out *step.Effects) {
 // retryLost retries the peers that fell silent, one at a time. Both ends evict if necessary, because each side of a
 // partition has refilled its views.
 func (v *view) retryLost(out *step.Effects) {
-	if v.dialsRarely() {
-		return
-	}
 	if len(v.lost) > 0 && v.now >= v.retryLostAt && !slices.ContainsFunc(v.requests, func(w *neighbourRequest) bool { return w.urgent && w.evicts }) {
 		p := v.lost[0]
 		v.lost = append(without(v.lost, p), p) // rotate, or a peer that refuses would take every retry

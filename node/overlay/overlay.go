@@ -41,8 +41,10 @@ type Config struct {
 	// Without membership, as before protocol 3, a node dials its contacts and treats every link as a neighbour's.
 	Membership Membership
 	Static     bool // the views seek every contact as a neighbour, and no other peer
+	Leaf       LeafMode
 	Random     *rand.Rand
 	Changed    func(l *Link, s op.SpaceID, up bool) // a neighbour was added or removed; may send, but not dial
+	Bridged    func(l *Link, s op.SpaceID)          // a leaf has a new bridge; may send, but not dial; may be nil
 	Closed     func(*step.ConnDown)                 // this end closed a link; must not dial
 }
 
@@ -68,7 +70,9 @@ type Overlay struct {
 	backoff     time.Duration
 	recentDials []recentDial
 	access      access
-	sparing
+	queue       queueWatch
+	leafState
+	backlog
 
 	incompatible []incompatiblePeer
 
@@ -157,7 +161,7 @@ func (o *Overlay) Lacks() bool { return slices.ContainsFunc(o.cfg.Spaces, o.need
 // not count, so that a Byzantine node cannot eclipse others by dialling them all.
 func (o *Overlay) needsLinkFor(s op.SpaceID) bool {
 	if v := o.view(s); v != nil {
-		return v.size() < v.minActive
+		return v.size() < v.minActive && !o.isLeaf
 	}
 	return o.dialed(s) < o.cfg.Dials
 }

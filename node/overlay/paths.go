@@ -2,7 +2,6 @@ package overlay
 
 import (
 	"encoding/binary"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
@@ -20,6 +19,7 @@ type paths struct {
 	access   *access // nil for a link that no overlay has made
 	up, down *flow.Path
 	probe    *flow.Request // the last one
+	isGrant  bool          // that probe was the grant of a slot
 }
 
 func (p *paths) ensureAccess() *access {
@@ -45,11 +45,6 @@ func (l *Link) Download() *flow.Path {
 	return l.paths.down
 }
 
-// IsLagging reports whether the peer is far behind with what has been pushed to it.
-func (l *Link) IsLagging(now time.Duration) bool {
-	return l.paths.up != nil && l.paths.up.IsLagging(now)
-}
-
 // HeardAt returns when the last packet arrived on the link.
 func (l *Link) HeardAt() time.Duration { return l.lastHeard }
 
@@ -59,26 +54,15 @@ func (o *Overlay) Uplink() *flow.Access { return &o.access.up }
 // Downlink returns the direction that all downloads share.
 func (o *Overlay) Downlink() *flow.Access { return &o.access.down }
 
-// IsCutOff reports whether many requests are overdue, and nothing has been heard from any peer for as long.
-func (o *Overlay) IsCutOff() bool {
-	isHeard := func(l *Link) bool { return o.now < l.lastHeard+timing.Retry }
-	return o.access.up.IsStalled(timing.Retry, o.now) && !slices.ContainsFunc(o.links, isHeard)
-}
-
-// hasNeighbours reports whether any link leads to a neighbour.
-func (o *Overlay) hasNeighbours() bool {
-	return slices.ContainsFunc(o.links, func(l *Link) bool { return len(l.active) > 0 })
-}
-
 // Now returns the time that was last given to At.
 func (o *Overlay) Now() time.Duration { return o.now }
 
-// Probe sends a neighbour a request that it answers at once, unless one is under way. The answer shows that the earlier uploads
+// Probe sends a peer a request that it answers at once, unless one is under way. The answer shows that the earlier uploads
 // on the link have arrived, and how long the queue is. Unlike a liveness probe, it never closes the link.
 func (o *Overlay) Probe(l *Link, out *step.Effects) {
 	last := l.paths.probe
 	isUnderWay := last != nil && last.IsCarried() && o.now < last.SentAt()+timing.LongestWait
-	if len(l.active) > 0 && !isUnderWay {
+	if l.answersProbes() && !isUnderWay {
 		o.sendProbe(l, out)
 	}
 }
@@ -91,33 +75,59 @@ func (o *Overlay) SendData(l *Link, f wire.Frame, bytes int, out *step.Effects) 
 
 // MeasureData is the second half of SendData, for frames that have been sent already.
 func (o *Overlay) MeasureData(l *Link, bytes int, out *step.Effects) {
-	if len(l.active) == 0 {
+	if len(l.active) == 0 && !(o.isLeaf && l.answersProbes()) {
 		o.access.up.PushBlind(bytes, o.now)
 	} else if l.Upload().Push(bytes, o.now) {
 		o.sendProbe(l, out)
 	}
 }
 
-// sendProbe asks a neighbour to confirm that it is one.
+func (l *Link) answersProbes() bool { return l.usesViews && len(l.Shared) > 0 }
+
+// sendProbe asks a neighbour to confirm that it is one. Any other peer is granted a slot that it has not asked for, which every
+// release declines at once.
 func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
-	o.sendNeighbour(l, &wire.Neighbour{Space: l.active[0]}, out)
+	if len(l.active) > 0 {
+		o.sendNeighbour(l, &wire.Neighbour{Space: l.active[0]}, out)
+		return
+	}
+	o.registerProbe(l, l.Shared[0])
+	l.paths.isGrant = true
+	o.Send(l, step.Reliable, &wire.Welcome{Space: l.Shared[0]}, out)
 }
 
 // sendNeighbour sends any neighbour request. Each counts as a probe, since an answer does not say to which it belongs.
 func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
+	o.registerProbe(l, f.Space)
+	o.Send(l, step.Reliable, f, out)
+}
+
+func (o *Overlay) registerProbe(l *Link, space op.SpaceID) {
 	if l.paths.probe == nil {
 		l.paths.probe = new(flow.Request)
 	}
-	*l.paths.probe = l.Upload().Send(probeKey(f.Space), 0, o.now)
-	o.Send(l, step.Reliable, f, out)
+	l.paths.isGrant = false
+	*l.paths.probe = l.Upload().Send(probeKey(space), 0, o.now)
+	if o.hasBacklog() {
+		o.awaitProbe(l)
+	}
 }
 
 func probeKey(space op.SpaceID) flow.Key {
 	return flow.Key{Kind: flow.Probe, ID: binary.LittleEndian.Uint64(space[:])}
 }
 
+// withdrawCrossedProbe handles a neighbour request that this node refuses. The peer takes a probe that has crossed it for the grant, and
+// does not answer. Each later answer would then count for an earlier probe.
+func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
+	if l.paths.isGrant && space == l.Shared[0] {
+		l.Upload().Withdraw(l.paths.probe)
+		l.paths.probe, l.paths.isGrant = nil, false
+	}
+}
+
 func (o *Overlay) onProbeAnswer(l *Link, space op.SpaceID) {
-	if path := l.paths.up; path != nil {
-		path.Answer(probeKey(space), o.now)
+	if path := l.paths.up; path != nil && path.Answer(probeKey(space), o.now) {
+		o.noteRoundTrip(l)
 	}
 }

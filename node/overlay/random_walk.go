@@ -41,12 +41,12 @@ func (v *view) onForwardJoin(from *Link, f *wire.ForwardJoin, out *step.Effects)
 		v.active[i].seeksUntil = v.now + 2*v.cfg.Membership.Cycle
 	}
 	far := ttl < vacancyWalk-1 // a neighbour's neighbour would form a triangle
-	seeksNeighbour := len(v.active)+len(v.requests) < v.maxActive && !v.dialsRarely()
+	seeksNeighbour := len(v.active)+len(v.requests) < v.maxActive
 	if f.Vacancy && far && seeksNeighbour && v.request(p, neighbourRequest{}, out) {
 		return
 	}
 	if ttl == 0 || next == nil {
-		if !f.Vacancy && v.isCandidate(p) && !v.dialsRarely() {
+		if !f.Vacancy && v.isCandidate(p) {
 			if full := v.full(); !full || v.mayEvict() {
 				v.request(p, neighbourRequest{evicts: full}, out)
 			}
@@ -80,7 +80,7 @@ func (v *view) cycle(out *step.Effects) {
 	}
 	v.offered = v.sample(next.Peer)
 	v.Send(next, step.Reliable, &wire.Shuffle{Space: v.space, Peers: v.offered}, out)
-	if v.size() >= v.maxActive || v.dialsRarely() {
+	if v.size() >= v.maxActive {
 		return
 	}
 	v.vacantCycles++

@@ -39,7 +39,6 @@ type Signaler struct {
 	answering map[sessionID]*pendingAnswers
 	callers   callers       // empty without negotiate, where an offerID does not tell boots apart
 	periodEnd time.Duration // when answered is next reset
-	load      signalLoad
 	now       time.Duration
 	overlay   *Overlay
 	learn     func(op.SpaceID, ...step.Addr)
@@ -191,7 +190,6 @@ func (s *Signaler) Step(now time.Duration, in step.Input, out *step.Effects) (ow
 		if i = s.serviceIndex(in.Conn); i >= 0 {
 			s.services[i].wait = 0
 			s.onServicePacket(in, out)
-			s.shedCalls(len(in.Bytes), out)
 		}
 	}
 	return i >= 0
@@ -206,23 +204,13 @@ func (s *Signaler) Carry(from *Link, f *wire.Signal, out *step.Effects) {
 	}
 	links := s.overlay.Links()
 	i := slices.IndexFunc(links, func(l *Link) bool { return l.Peer == f.Peer && canRelay(l) })
-	if i < 0 || links[i].Upload().IsLate(s.overlay.now) { // the copies of all its neighbours would keep a slow link full
-		return
-	}
-	if f.Type == step.Offer && s.hasSlowLink() { // the caller's other neighbours relay it too
+	if i < 0 {
 		return
 	}
 	if links[i].signals.take(s.overlay.now, relayInterval, maxAnsweredPeers) {
 		f.Carried, f.Peer = true, from.Peer
-		s.overlay.SendData(links[i], f, len(f.SDP), out)
-		s.overlay.Probe(links[i], out)
+		s.overlay.Send(links[i], step.Reliable, f, out)
 	}
-}
-
-// hasSlowLink reports whether a queue stands on this node's own link.
-func (s *Signaler) hasSlowLink() bool {
-	uplink := s.overlay.Uplink()
-	return uplink.IsDelayed(s.now) || uplink.IsSlow(s.now)
 }
 
 // relayViaNeighbours sends overdue offers to the neighbours and sets the timer for the next.
@@ -233,7 +221,7 @@ func (s *Signaler) relayViaNeighbours(out *step.Effects) {
 		if o.fallbackAt <= s.now {
 			o.fallbackAt = never
 			relays := s.relaysTo(o.Peer)
-			if len(relays) > 1 && s.hasSlowLink() {
+			if len(relays) > 1 && s.overlay.isLeaf {
 				relays = relays[s.random.IntN(len(relays)):][:1] // the answer is probably just queued
 			}
 			s.overlay.Broadcast(relays[:min(len(relays), maxRelays)], step.Reliable, o.Signal, out)

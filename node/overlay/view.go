@@ -29,6 +29,7 @@ type view struct {
 	remembered  rememberedPeers
 	neighbourSearch
 	bridgeSearch
+	bridgeTurns
 	anchorSample
 }
 
@@ -86,6 +87,7 @@ func (v *view) onNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 	w := v.requestFor(l.Peer)
 	crossed := w != nil && w.link != l && w.link.Version != 0 && w.tieBreak <= f.Lot
 	if crossed || !v.admits(l.Peer, f.Urgent) {
+		v.withdrawCrossedProbe(l, v.space)
 		v.takeRequest(l) // the Disconnect also cancels any slot that the peer is granting
 		v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space, Peers: v.sample(l.Peer)}, out)
 		v.learn([]step.Addr{l.Peer}, nil)
@@ -101,10 +103,10 @@ func (v *view) onNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 // admits reports whether the view has room for a peer, or makes it.
 func (v *view) admits(p step.Addr, isUrgent bool) bool {
 	switch {
+	case v.isLeaf:
+		return false
 	case v.neighbour(p) != nil: // the peer lost its other link, or restarted
 		return true
-	case v.declines():
-		return false
 	}
 	return !v.full() || isUrgent && v.mayEvict()
 }

@@ -1,15 +1,14 @@
 package overlay
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// A peer can fill a slow link with useless frames, far below the rate limits that protect the CPU. A node whose slow link has a
-// standing queue therefore disconnects such a peer, and has no connection with it for a while.
+// A peer can fill a slow link with useless frames, far below the rate limits that protect the CPU. A leaf therefore
+// disconnects such a peer, and has no connection with it for a while.
 
 const (
 	packetOverhead = 100 // bytes of headers, roughly; the acknowledgement of a packet has as many
@@ -25,9 +24,16 @@ type waste struct {
 	bannedUntil time.Duration
 }
 
-// NoteWaste charges a peer for bytes that are of no use yet, if the link is congested. Honest peers stop pushing before that is known.
+// NoteBroadcast charges a peer for a copy that it has pushed to a leaf. What a former neighbour had sent may arrive for a while.
+func (o *Overlay) NoteBroadcast(l *Link, bytes int) {
+	if l.since > o.leafSince || o.now >= o.leafSince+timing.LongestWait {
+		o.NoteWaste(l, bytes)
+	}
+}
+
+// NoteWaste charges a peer for bytes that a leaf has not asked for, and cannot use yet.
 func (o *Overlay) NoteWaste(l *Link, bytes int) {
-	if o.IsSparing() && !o.chargeWaste(l, bytes) {
+	if o.isLeaf && !o.chargeWaste(l, bytes) {
 		l.isWasteful = true
 	}
 }
@@ -35,7 +41,7 @@ func (o *Overlay) NoteWaste(l *Link, bytes int) {
 // NoteMalformed charges a peer for a frame that no honest node sends. The acknowledgements of such frames can keep all requests
 // from leaving, and then no answer proves a queue. So a late probe is enough.
 func (o *Overlay) NoteMalformed(l *Link, bytes int) {
-	if !o.chargeWaste(l, bytes) && (o.IsSparing() || o.awaitsLateProbe()) {
+	if !o.chargeWaste(l, bytes) && o.MayBeSlow() {
 		l.isWasteful = true
 	}
 }
@@ -54,11 +60,6 @@ func (o *Overlay) BanIfWasteful(l *Link, out *step.Effects) {
 	l.bannedUntil = o.now + banPeriod
 	noteDropped(l, "useless frames on a slow link", 0, out)
 	o.closeLink(l, false, out)
-}
-
-// awaitsLateProbe reports whether any neighbour is late in answering a probe.
-func (o *Overlay) awaitsLateProbe() bool {
-	return slices.ContainsFunc(o.links, func(l *Link) bool { return l.paths.up != nil && l.paths.up.IsLate(o.now) })
 }
 
 func (o *Overlay) isBanned(p step.Addr) bool {

@@ -20,11 +20,34 @@ const (
 )
 
 // hasBacklog reports whether more writes wait in a space than typing would explain.
-func (s *space) hasBacklog() bool { return s.writes > 2 || len(s.unsent) > 0 }
+func (s *space) hasBacklog() bool { return s.writes > typedWrites || len(s.unsent) > 0 }
+
+// noteProgress tells the overlay if more beacons have named a write of a backlog than ever before. A repeated answer is no progress:
+// the other beacons may be waiting for a pull, which a leaf turns away while its writes are being stored.
+func (q *Quorums) noteProgress(r *round, now time.Duration) {
+	if now >= r.batch[0].savedAt+timing.Retry {
+		q.host.Leaf.NoteUnstored()
+	}
+	if r.lastAnswerAt() != now {
+		return
+	}
+	for _, p := range r.batch {
+		named := 0
+		for i := range r.votes {
+			if r.votes[i].named[p.entry] {
+				named++
+			}
+		}
+		if named > p.mostNamed {
+			p.mostNamed = named
+			q.host.Leaf.NoteStored()
+		}
+	}
+}
 
 // leadOf returns the beacon that is sent a space's backlog first, or 0 if all chosen beacons are sent all of it.
-func (q *Quorums) leadOf(s *space, quorum []step.Addr, now time.Duration) step.Addr {
-	if len(quorum) < 2 || !s.hasBacklog() || !q.host.Uplink.HasBeenSlow(now) {
+func (q *Quorums) leadOf(s *space, quorum []step.Addr) step.Addr {
+	if len(quorum) < 2 || !s.hasBacklog() || !q.host.isLeaf() {
 		return 0
 	}
 	return quorum[0]
@@ -32,9 +55,16 @@ func (q *Quorums) leadOf(s *space, quorum []step.Addr, now time.Duration) step.A
 
 // defers reports whether a write round is held back from a beacon other than the lead. That needs time to fetch the rounds that it
 // was not sent, if there are any.
-func (q *Quorums) defers(r *round, beacon step.Addr, now time.Duration) bool {
+func (q *Quorums) defers(r *round, beacon step.Addr, quorum []step.Addr, now time.Duration) bool {
 	i := slices.IndexFunc(r.votes, func(v vote) bool { return v.answered && len(v.named) == len(r.set) })
 	if i < 0 {
+		return true
+	}
+	ahead := quorum[max(slices.Index(quorum, beacon)-1, 0)]
+	isOwedAhead := func(other *round) bool {
+		return other.space == r.space && other.isDeferred && !other.vote(ahead).answered && other.beganAt <= r.votes[i].answeredAt
+	}
+	if slices.ContainsFunc(q.rounds, isOwedAhead) { // one beacon after the other, since the first honest one passes the backlog on
 		return true
 	}
 	isSkipped := func(earlier *round) bool {

@@ -50,7 +50,12 @@ func (w *slowWires) advance(q *Quorums, out *step.Effects) {
 	w.now += 50 * time.Millisecond
 }
 
-func TestBacklogReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
+// forcedLeaf is an overlay that is always a leaf.
+type forcedLeaf struct{ *overlay.Overlay }
+
+func (forcedLeaf) IsLeaf() bool { return true }
+
+func TestBacklogOfALeafReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
 	const writes = 1500
 	h, plain, q := client(1)
 	w, durable, written := &slowWires{wires: plain, now: time.Second}, 0, 0
@@ -58,7 +63,7 @@ func TestBacklogReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
 		l.Upload().Send(flow.Key{}, 0, 0)
 		l.Upload().Answer(flow.Key{}, 100*time.Millisecond)
 	}
-	q.host.Links, q.host.Uplink = w, h.overlay.Uplink()
+	q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), forcedLeaf{h.overlay}
 	q.host.Durable = func(uint64, op.ID) { durable++ }
 	for range writes {
 		e := h.write()

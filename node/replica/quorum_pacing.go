@@ -69,17 +69,21 @@ func (r *round) differsInPlacements(v *vote) bool {
 }
 
 // hasSetback reports whether a beacon is overdue in a write round, or has answered without agreeing.
-func (r *round) hasSetback(now time.Duration) bool {
+func (r *round) hasSetback(patience, now time.Duration) bool {
 	return slices.ContainsFunc(r.votes, func(v vote) bool {
 		if v.number != 0 {
-			return v.request.IsOverdue(timing.Retry, now)
+			return v.request.IsOverdue(patience, now)
 		}
 		return v.answered && !r.agrees(&v)
 	})
 }
 
-func (q *Quorums) isShortOfBandwidth(now time.Duration) bool {
-	return q.host.Uplink.IsCongested(now) || q.host.Uplink.IsReserved(now)
+// patience returns the least silence after which a write goes to other beacons. At a leaf, each change costs another copy.
+func (q *Quorums) patience() time.Duration {
+	if q.host.isLeaf() {
+		return timing.LongestWait / 2
+	}
+	return timing.Retry
 }
 
 // followsAnother reports whether a write round has later operations than another of its space. A beacon cannot agree to it before
@@ -91,10 +95,10 @@ func (q *Quorums) followsAnother(r *round) bool {
 	})
 }
 
-// chooseQuorum returns the beacons to which a space's writes go while all is well, or nil for all. On a congested uplink they are
+// chooseQuorum returns the beacons to which a space's writes go while all is well, or nil for all. At a leaf they are
 // just a quorum, and the others fetch the operations from those.
 func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
-	if !q.isShortOfBandwidth(now) {
+	if !q.host.isLeaf() {
 		return nil
 	}
 	for _, p := range s.active {
@@ -103,7 +107,7 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 				return true
 			}
 			l := q.host.Links.Reach(b, out)
-			return l == nil || l.Upload().IsSilent(timing.Retry, now)
+			return l == nil || l.Upload().IsSilent(q.patience(), now)
 		})
 		if len(responsive) < p.Acks {
 			return nil
@@ -117,10 +121,9 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 // askToWrite sends the requests of a write round that are due.
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseQuorum(r.space, now, out)
-	lead := q.leadOf(r.space, chosen, now)
-	isSlow := q.host.Uplink.HasBeenSlow(now) || q.host.Uplink.IsDelayed(now)
-	isBehind := isSlow && q.followsAnother(r)
-	asksAll := r.hasSetback(now) && !isBehind
+	lead := q.leadOf(r.space, chosen)
+	isBehind := q.host.isLeaf() && q.followsAnother(r)
+	asksAll := r.hasSetback(q.patience(), now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {
 		if b == q.host.Self {
@@ -131,7 +134,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 		if r.agrees(v) || isOptional && chosen != nil && !slices.Contains(chosen, b) {
 			continue
 		}
-		if isOptional && lead != 0 && b != lead && q.defers(r, b, now) {
+		if isOptional && lead != 0 && b != lead && q.defers(r, b, chosen, now) {
 			r.isHeld, r.isDeferred = true, true
 			continue
 		}
@@ -140,12 +143,12 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			continue
 		}
 		switch isDue := v.isDue(l, now); {
-		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(timing.Retry, now):
+		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(q.patience(), now):
 			q.probe(r.space, l, now, out)
 		case !isDue:
 		case v.answered && v.conn == l.Conn && isBehind: // a repeat is in vain until it has the earlier operations
 			r.isHeld = true
-		case l.Upload().HasRoom(now):
+		case q.hasRoom(l, now):
 			q.sendWrite(r, v, l, now, out)
 		default:
 			r.isHeld = true
@@ -153,10 +156,19 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	}
 }
 
+// hasRoom reports whether the windows allow another write on a link. A leaf has only the shared one.
+func (q *Quorums) hasRoom(l *overlay.Link, now time.Duration) bool {
+	if q.host.isLeaf() {
+		return q.host.Uplink.HasRoomForBacklog(true, now)
+	}
+	return l.Upload().HasRoom(now)
+}
+
 // linkForWrite returns the link for a write round's next request to a beacon, or nil. There may be two, and only the one on which
-// the beacon has named the operations can do without another copy of them.
+// the beacon has named the operations can do without another copy of them. A leaf cannot afford one while that link is open.
 func (q *Quorums) linkForWrite(r *round, v *vote, now time.Duration, out *step.Effects) *overlay.Link {
-	if l := q.host.Links.Link(v.conn); l != nil && r.differsInPlacements(v) && !l.Upload().IsSilent(timing.Retry, now) {
+	l := q.host.Links.Link(v.conn)
+	if l != nil && (q.host.isLeaf() || r.differsInPlacements(v) && !l.Upload().IsSilent(timing.Retry, now)) {
 		return l
 	}
 	return q.host.Links.Reach(v.beacon, out)
@@ -200,6 +212,9 @@ func (q *Quorums) sendWrite(r *round, v *vote, l *overlay.Link, now time.Duratio
 	v.request = l.Upload().Send(writeKey(v.number), size, now)
 	if v.repeats == 0 && s.hasBacklog() {
 		q.host.Uplink.Reserve(now)
+		if q.host.Leaf != nil {
+			q.host.Leaf.NoteBacklog()
+		}
 	}
 	q.host.Carried.report(l, s.log.ID, ops...)
 	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: wire.TopicOps, Ops: ops}, out)

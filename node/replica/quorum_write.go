@@ -11,6 +11,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
+// leafRoundBytes bounds the batches of a leaf. Its window must allow a second one, or the uplink would idle until each answer.
+const leafRoundBytes = 12 << 10
+
 // enqueue queues an own operation for its space's beacons, and reports whether the space has any.
 func (q *Quorums) enqueue(p *pendingWrite) bool {
 	s := q.space(p.entry.Op.Space)
@@ -24,7 +27,7 @@ func (q *Quorums) enqueue(p *pendingWrite) bool {
 // while the space has its limit of rounds are batched into the next.
 func (q *Quorums) write(s *space, now time.Duration) {
 	for len(s.unsent) > 0 && s.unsent[0].entry.Strict() && q.host.Limits.Allows(limits.QuorumWritesLimit, s.writes+1) {
-		n, most := 0, q.roundBytes(now)
+		n, most := 0, q.roundBytes(s, now)
 		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= most && s.unsent[n].entry.Strict(); n++ {
 			size += len(s.unsent[n].entry.Op.Bytes)
 		}
@@ -37,10 +40,14 @@ func (q *Quorums) write(s *space, now time.Duration) {
 
 // roundBytes returns the size of a round's batch. The rounds of a space must together keep the link busy, so where fewer than usual
 // are allowed, each carries more.
-func (q *Quorums) roundBytes(now time.Duration) int {
+func (q *Quorums) roundBytes(s *space, now time.Duration) int {
 	bytes := q.host.Uplink.FrameBytes(now)
-	if q.host.Uplink.HasBeenSlow(now) { // some rounds only wait for the lead's followers
-		bytes *= 2
+	if q.host.isLeaf() { // the rounds must hold most of a backlog, or its end would wait for every copy of its beginning
+		backlog := 0
+		for _, p := range s.unsent {
+			backlog += len(p.entry.Op.Bytes)
+		}
+		bytes = max(2*bytes, min(2*backlog/limits.QuorumWrites, leafRoundBytes))
 	}
 	return min(bytes*limits.QuorumWrites/q.host.Limits.Of(limits.QuorumWritesLimit), batchBytes)
 }
@@ -60,7 +67,6 @@ func (q *Quorums) writeRound(s *space, batch []*pendingWrite, now time.Duration)
 	}
 	r.done = func(by []step.Addr, out *step.Effects) {
 		s.writes--
-		q.host.Uplink.NoteStored(r.lastAnswerAt())
 		for _, p := range r.batch {
 			q.reportDurable(p, by, out)
 		}
@@ -71,6 +77,9 @@ func (q *Quorums) writeRound(s *space, batch []*pendingWrite, now time.Duration)
 // tryFinishWrite is tryFinish for a write, whose answers count however late they are.
 func (q *Quorums) tryFinishWrite(r *round, now time.Duration, out *step.Effects) bool {
 	r.gather()
+	if q.host.Leaf != nil && r.space.hasBacklog() {
+		q.noteProgress(r, now)
+	}
 	r.markStale()
 	q.finishNamed(r, out)
 	by, enough := r.quorum(q.host.Self)

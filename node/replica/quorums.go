@@ -42,6 +42,14 @@ type Links interface {
 	Send(l *overlay.Link, ch step.Channel, f wire.Frame, out *step.Effects)
 }
 
+// Leaf is the part of the overlay that takes a node with a slow link out of the mesh.
+type Leaf interface {
+	IsLeaf() bool
+	NoteBacklog()
+	NoteUnstored()
+	NoteStored()
+}
+
 // Host is what Quorums needs from its node.
 type Host struct {
 	Links   Links
@@ -55,6 +63,7 @@ type Host struct {
 	Limits  *limits.Lowered // may be nil
 	Carried CarriedFunc     // may be nil
 	Uplink  *flow.Access    // that of Links; may be nil
+	Leaf    Leaf            // may be nil
 
 	// ByOwner reports whether an entry's author is an owner in its causal past. It may be nil if owners never change.
 	ByOwner func(*journal.Log, *journal.Entry) bool
@@ -65,6 +74,8 @@ type Host struct {
 	// Withheld reports whether a copy lacks a payload that is not erased. It may be nil.
 	Withheld func(*op.Operation) bool
 }
+
+func (h *Host) isLeaf() bool { return h.Leaf != nil && h.Leaf.IsLeaf() }
 
 // signedByOwner reports whether an entry may change a placement.
 func (h *Host) signedByOwner(l *journal.Log, e *journal.Entry) bool {

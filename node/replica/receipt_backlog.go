@@ -60,9 +60,8 @@ func (p *pendingWrite) sentOn(c step.Conn) *sentRequest {
 // isMeasured reports whether requests on a link are registered with its path.
 func isMeasured(l *overlay.Link) bool { return feature.PacedReceipts.InProtocol(l.Version) }
 
-// isPaced reports whether requests on a link keep to its window. Only a neighbour answers probes, and links to node
-// releases before 5 keep their fixed period.
-func isPaced(l *overlay.Link, space op.SpaceID) bool { return isMeasured(l) && l.First(space) }
+// isPaced reports whether requests on a link keep to its window. Links to node releases before 5 keep their fixed period.
+func isPaced(l *overlay.Link, space op.SpaceID) bool { return isMeasured(l) && l.Serves(space) }
 
 // noteSent records a request on a link.
 func (r *Replica) noteSent(p *pendingWrite, l *overlay.Link, now time.Duration) {
@@ -72,6 +71,8 @@ func (r *Replica) noteSent(p *pendingWrite, l *overlay.Link, now time.Duration) 
 	key := receiptKey(p.entry.Op.ID)
 	if p.sentOn(l.Conn) != nil { // Karn's rule: a receipt does not say which copy has arrived
 		key = flow.Key{Kind: flow.Repeat}
+	} else if len(r.own) > typedWrites {
+		r.overlay.NoteBacklog()
 	}
 	p.sent = slices.DeleteFunc(p.sent, func(s sentRequest) bool { return s.conn == l.Conn || !s.IsOpen() })
 	p.sent = append(p.sent, sentRequest{l.Conn, l.Upload().Send(key, len(p.entry.Op.Bytes), now)})
@@ -83,6 +84,8 @@ func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration
 	switch {
 	case s == nil:
 		return false
+	case !s.IsCarried() && r.overlay.MayBeSlow(): // a peer that ends a neighbourhood looks as if it had answered a probe
+		return now < s.SentAt()+timing.LongestSilence
 	case !s.IsCarried():
 		return now < s.SentAt()+r.cfg.Retry
 	}
@@ -91,22 +94,24 @@ func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration
 
 // hasRoom reports whether a link's window allows a request. A new write needs no room on a link that has always kept up.
 func (r *Replica) hasRoom(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
-	if l.Upload().IsBackedUp(now) && (!isPaced(l, p.space) || !l.Upload().IsIdle()) {
+	if !r.hasSharedRoom(now) {
 		return p.urgency == urgent
 	}
-	if !isPaced(l, p.space) || l.Upload().HasRoom(now) {
+	if !isPaced(l, p.space) || r.overlay.IsLeaf() || l.Upload().HasRoom(now) { // a leaf's own pulls would shrink the link's window
 		return true
 	}
 	keepsUp := !l.Upload().IsLimited(now) && !l.Upload().IsSilent(r.cfg.Retry, now)
 	return p.urgency == urgent || p.urgency == fresh && keepsUp
 }
 
-// isCongested reports whether the uplink has no room for spare requests.
-func (r *Replica) isCongested(now time.Duration) bool { return r.overlay.Uplink().IsCongested(now) }
+// hasSharedRoom reports whether the window that all links share allows a request. A few typed writes need no room there.
+func (r *Replica) hasSharedRoom(now time.Duration) bool {
+	return len(r.own) <= typedWrites || r.overlay.Uplink().HasRoomForBacklog(r.overlay.MayBeSlow(), now)
+}
 
-// wanted returns how many neighbours are asked at once.
-func (r *Replica) wanted(now time.Duration) int {
-	if r.isCongested(now) {
+// wanted returns how many neighbours are asked at once. A leaf has no room for spare requests.
+func (r *Replica) wanted() int {
+	if r.overlay.IsLeaf() {
 		return r.cfg.Receipts
 	}
 	return r.cfg.Receipts + r.cfg.Spare
@@ -115,7 +120,7 @@ func (r *Replica) wanted(now time.Duration) int {
 // holdIfBlocked queues a write that awaits too few neighbours, if a window may be the reason.
 func (r *Replica) holdIfBlocked(p *pendingWrite, now time.Duration) {
 	lacksRoom := func(l *overlay.Link) bool { return isPaced(l, p.space) && !l.Upload().HasRoom(now) }
-	if !p.isHeld && r.countMissing(p, now) > 0 && (len(r.held) > 0 || slices.ContainsFunc(r.overlay.Links(), lacksRoom)) {
+	if !p.isHeld && r.countMissing(p, now) > 0 && (len(r.held) > 0 || !r.hasSharedRoom(now) || slices.ContainsFunc(r.overlay.Links(), lacksRoom)) {
 		r.hold(p)
 	}
 }
@@ -135,7 +140,7 @@ func (r *Replica) sendHeld(now time.Duration, out *step.Effects) {
 		return
 	}
 	links := r.preferredLinks(now)
-	hasRoom := !r.hasSlowBacklog(now) || r.sendFirstCopies(links, now, out)
+	hasRoom := !r.hasSlowBacklog() || r.sendFirstCopies(links, now, out)
 	for hasRoom && len(r.held) > 0 {
 		p := r.held[0]
 		if !r.isDurable(p) && !r.askPreferred(p, links, now, out) {
@@ -197,21 +202,9 @@ func (r *Replica) countMissing(p *pendingWrite, now time.Duration) int {
 	return n
 }
 
-// mayWait reports whether a write's retry can be put off, because the uplink is congested and no neighbour has failed it.
+// mayWait reports whether a write's retry can be put off, because the node is a leaf and no bridge has failed it.
 func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
-	return r.isCongested(now) && (p.isHeld || r.countMissing(p, now) <= 0)
-}
-
-// probeUplink follows the requests that were just sent with probes, if late receipts suggest that the uplink is slow.
-func (r *Replica) probeUplink(now time.Duration, out *step.Effects) {
-	if !r.overlay.Uplink().NeedsProbes(now) {
-		return
-	}
-	for _, l := range r.targets {
-		if isMeasured(l) {
-			r.overlay.Probe(l, out)
-		}
-	}
+	return r.overlay.IsLeaf() && (p.isHeld || r.countMissing(p, now) <= 0)
 }
 
 // probeSilent probes the neighbours that have left requests unanswered. One that declines a receipt says nothing, so only the

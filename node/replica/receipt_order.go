@@ -12,15 +12,11 @@ import (
 // A backlog crosses a slow uplink in order, and first to a single neighbour. The others fetch it from there, so they have every
 // write's ancestors when their turn comes.
 
-// minBacklog is the number of waiting writes from which that applies.
-const minBacklog = 8
+// typedWrites is the most waiting writes that typing explains. More are a backlog.
+const typedWrites = 2
 
-// hasSlowBacklog reports whether many writes wait for a slow link that is in use. An idle one can afford to ask all neighbours.
-func (r *Replica) hasSlowBacklog(now time.Duration) bool {
-	uplink := r.overlay.Uplink()
-	isInUse := uplink.IsCongested(now) || uplink.IsReserved(now)
-	return len(r.own) >= minBacklog && uplink.HasBeenSlow(now) && isInUse
-}
+// hasSlowBacklog reports whether the node is a leaf with a backlog of writes.
+func (r *Replica) hasSlowBacklog() bool { return r.overlay.IsLeaf() && len(r.own) > typedWrites }
 
 // sendFirstCopies sends the held writes that no neighbour has or expects. It reports false if some must wait for a window.
 func (r *Replica) sendFirstCopies(links []*overlay.Link, now time.Duration, out *step.Effects) (done bool) {

@@ -52,7 +52,7 @@ func (r *Replica) resume(p *pendingWrite, now time.Duration, out *step.Effects) 
 	}
 	r.targets = r.targets[:0]
 	isQueued := len(r.held) > 0 && len(p.askedPeers) < r.cfg.Receipts // it takes its turn
-	for i := 0; i < len(links) && len(p.askedPeers) < r.wanted(now) && !isQueued; i++ {
+	for i := 0; i < len(links) && len(p.askedPeers) < r.wanted() && !isQueued; i++ {
 		r.addTargets(p, links[i:i+1], now)
 	}
 	r.send(p, now, out)

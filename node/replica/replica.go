@@ -39,9 +39,11 @@ type pendingWrite struct {
 	entry      *journal.Entry
 	space      op.SpaceID
 	request    uint64
-	recovered  bool // from an earlier boot, so no client is waiting for it
+	recovered  bool          // from an earlier boot, so no client is waiting for it
+	savedAt    time.Duration // 0 if it is recovered
 	askedAt    time.Duration
 	attempts   int
+	mostNamed  int         // the most beacons that have named it in one round
 	askedPeers []step.Addr // cleared once all neighbours have been asked
 	from       []step.Addr // the hosts that gave receipts, sorted
 	sent       []sentRequest
@@ -86,14 +88,14 @@ func New(cfg Config, o *overlay.Overlay) *Replica {
 
 // Saved starts collecting receipts for an own operation.
 func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now time.Duration, out *step.Effects) {
-	p := &pendingWrite{entry: e, space: space, request: request}
+	p := &pendingWrite{entry: e, space: space, request: request, savedAt: now}
 	if r.quorums.enqueue(p) {
 		return
 	}
 	r.own[e.Op.ID] = p
 	r.awaited++
 	r.waiting = append(r.waiting, p)
-	if r.awaited > 1 && (len(r.held) > 0 || r.isCongested(now)) {
+	if r.awaited > 1 && (len(r.held) > 0 || r.overlay.IsLeaf()) {
 		p.askedAt = now
 		r.hold(p)
 		r.sendHeld(now, out)
@@ -150,7 +152,7 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 	p.attempts++
 	r.targets = r.targets[:0]
 	links := r.overlay.Links()
-	if r.addTargets(p, links, now); len(r.targets) < r.wanted(now) {
+	if r.addTargets(p, links, now); len(r.targets) < r.wanted() {
 		p.askedPeers = p.askedPeers[:0]
 		for _, l := range r.targets {
 			p.askedPeers = append(p.askedPeers, l.Peer)
@@ -170,7 +172,6 @@ func (r *Replica) send(p *pendingWrite, now time.Duration, out *step.Effects) {
 		r.addToBatches(p, now, out)
 	} else if len(r.targets) > 0 {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)
-		r.probeUplink(now, out)
 	}
 }
 
@@ -187,7 +188,7 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link, now time.Du
 		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
 		isUnasked := !has && !slices.Contains(p.askedPeers, l.Peer)
-		needsMore := len(r.targets) < r.wanted(now)
+		needsMore := len(r.targets) < r.wanted()
 		if isUnasked && needsMore && l.Serves(p.space) && l.Roomy() {
 			r.targets = append(r.targets, l)
 			p.askedPeers = append(p.askedPeers, l.Peer)
@@ -199,7 +200,7 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link, now time.Du
 func (r *Replica) Opened(l *overlay.Link, out *step.Effects) {
 	now := r.overlay.Now()
 	for _, p := range r.waiting {
-		if r.own[p.entry.Op.ID] == p && !p.isHeld && len(p.askedPeers) < r.wanted(now) {
+		if r.own[p.entry.Op.ID] == p && !p.isHeld && len(p.askedPeers) < r.wanted() {
 			r.targets = r.targets[:0]
 			r.addTargets(p, []*overlay.Link{l}, now)
 			r.send(p, now, out)
@@ -307,8 +308,8 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		}
 		p.from = slices.Insert(p.from, i, l.Peer)
 		r.receipts[l.Conn]++
-		r.overlay.Uplink().NoteStored(r.overlay.Now())
-		if len(r.own) >= minBacklog {
+		if len(r.own) > typedWrites {
+			r.overlay.NoteStored()
 			r.overlay.Uplink().Reserve(r.overlay.Now())
 		}
 		r.extendTurn(p.space, l.Peer, p.askedAt)
@@ -333,7 +334,10 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duration) {
 	r.waiting = slices.DeleteFunc(r.waiting, func(p *pendingWrite) bool { return r.own[p.entry.Op.ID] != p })
 	r.fill()
-	if r.hasSlowBacklog(now) {
+	if len(r.waiting) > typedWrites && now >= r.waiting[0].savedAt+r.cfg.Retry {
+		r.overlay.NoteUnstored()
+	}
+	if r.hasSlowBacklog() {
 		r.retryInOrder(now, out)
 		r.probeSilent(r.overlay.Links(), now, out)
 		return r.cfg.Retry / 2

@@ -76,6 +76,8 @@ const (
 	// NotePayloads: the node has admitted a copy of operation Op that lacks payloads, or has changed its copy. Data: the indexes
 	// of those that it lacks now, ascending, a byte each.
 	NotePayloads
+	// NoteLeaf: the node has left the mesh of all its spaces, or has rejoined it. N: 1 if it is a leaf now, and otherwise 0.
+	NoteLeaf
 
 	noteKinds
 )
@@ -85,7 +87,7 @@ const NoteKinds = int(noteKinds)
 
 var noteNames = [...]string{"none", "authored", "saved", "applied", "refused", "dropped", "blamed", "receipt", "durable", "buffered",
 	"forgotten", "recovered", "synced", "taken", "result", "settled", "consent", "version", "unknown", "lie", "evicted", "cache", "neighbour", "task", "agent",
-	"incompatible", "disk", "withheld", "update", "ignored", "limit", "payloads"}
+	"incompatible", "disk", "withheld", "update", "ignored", "limit", "payloads", "leaf"}
 
 func (k NoteKind) String() string {
 	if int(k) < len(noteNames) {

@@ -16,17 +16,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// failingPlan returns a function that opens one of the failing plans once for all tests.
-func failingPlan(name string) func(testing.TB) *Viewer {
-	return planIn("../testdata/failing-plans", name)
-}
-
-func planIn(folder, name string) func(testing.TB) *Viewer {
+// planIn returns a function that opens a plan once for all tests, with further assertions.
+func planIn(folder, name string, assertions ...string) func(testing.TB) *Viewer {
 	return shared(func() (*Viewer, error) {
 		path := folder + "/" + name + ".yaml"
 		text, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err
+		}
+		if len(assertions) > 0 {
+			text = []byte(strings.Replace(string(text), "\nplan:", "\n  assert: ["+strings.Join(assertions, ", ")+"]\nplan:", 1))
 		}
 		plan, err := scenarios.ReadPlan(path, text)
 		if err != nil {
@@ -37,8 +36,8 @@ func planIn(folder, name string) func(testing.TB) *Viewer {
 }
 
 var (
-	backlog = failingPlan("backlog-to-two-neighbours-in-turn")
-	largest = failingPlan("largest-operations-on-a-slow-downlink") // host 6 has 64 kbit/s
+	backlog = planIn("../testdata/slow-plans", "backlog-to-two-neighbours-in-turn", "{metric: time to durable p100, below: 10s}")
+	largest = planIn("../explain/testdata/v0.6", "largest-operations-on-a-slow-downlink") // host 6 has 64 kbit/s
 	evicted = planIn("../explain/testdata/v0.6", "ancestors-evicted-after-a-receipt")
 )
 

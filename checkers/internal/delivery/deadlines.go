@@ -51,6 +51,9 @@ func (d *Checker) onApplied(e *sim.Event, n *step.Note) {
 	if r := &d.sync.received[e.Host]; r.step == e.Key {
 		r.broughtNew = true
 	}
+	if len(d.linkUse) > 0 {
+		d.countFirstCopy(e, n.Op)
+	}
 	t := d.tracked[n.Op]
 	if t == nil {
 		return
@@ -101,14 +104,14 @@ func (d *Checker) checkTimely(e *sim.Event, t *trackedOp, saved time.Duration) {
 	}
 	x, due := &d.props.excuses, d.deadline(t, saved, e.Host)
 	excuse := cmp.Or(x.outsideCore.If(!d.History.Truth.InCore(e.Host)), x.authorOutsideCore.If(!d.History.Truth.InCore(t.op.Host)))
-	v := report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Known(d.History.Conns.Stalls.DefectOfPolls(e.Host, t.op.Host))
+	v := report.On(e, e.Host, t.op.Host).Ops(t.op.ID).Late(due).Known(d.lateDefect(e.Host, t, at))
 	p.FailUnless(excuse, v.Want("by %v", due).Got("%v", at),
 		"operation %s (%s), authored at %v by host %d, reached host %d late", t.op, t.op.Kind, t.op.At, t.op.Host, e.Host)
 }
 
 // deadline returns the time by which an operation that was saved at the given time must have reached a host.
 func (d *Checker) deadline(t *trackedOp, saved time.Duration, h sim.HostID) time.Duration {
-	return d.History.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host]))
+	return d.History.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host])) + d.linkTime(t.op.Host, h, saved)
 }
 
 // checkMissing checks that no replica lacks an operation that was due by the end. It returns the number of missing

@@ -52,9 +52,10 @@ type Checker struct {
 	conns       connTracker
 	stragglers  stragglerTracker
 	slowLinks   slowLinkTracker
-	recovery    *recovery         // nil until its first use
-	costs       []catchUpCost     // by host
-	obligations []stepObligations // by host
+	linkUse     map[sim.HostID]*linkUse // of the hosts with a slow link
+	recovery    *recovery               // nil until its first use
+	costs       []catchUpCost           // by host
+	obligations []stepObligations       // by host
 }
 
 // trackedOp follows one operation of an honest author.
@@ -97,6 +98,7 @@ func New(history *model.History) *Checker {
 		catchUps:     newCatchUpTracker(),
 		conns:        connTracker{hosts: make([]connSet, slots)},
 		stragglers:   stragglerTracker{known: map[hostSpace][]knownPeer{}},
+		linkUse:      slowLinkUse(history.Truth.Truth),
 		costs:        make([]catchUpCost, slots),
 		obligations:  make([]stepObligations, slots),
 	}
@@ -144,6 +146,7 @@ func (d *Checker) Observe(e *sim.Event) {
 		d.onFrame(e, in, d.catchUps.onResponse(e, in, d.History.Truth.Node.CatchUp))
 		d.onPacket(e, in.Conn)
 		d.chargeBacklog(e.Host, false, in.Bytes)
+		d.noteForeignOps(e.Host, in.Bytes)
 		return
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)

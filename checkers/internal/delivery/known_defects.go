@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -29,6 +30,18 @@ func (d *Checker) backlogDefect(h sim.HostID) *truth.KnownGap {
 		}
 	}
 	return nil
+}
+
+// lateDefect returns the known defect that explains why an operation has reached a host late, or nil.
+func (d *Checker) lateDefect(h sim.HostID, t *trackedOp, at time.Duration) *truth.KnownGap {
+	stalls := d.History.Conns.Stalls
+	gap := stalls.DefectOfPolls(h, t.op.Host)
+	for _, end := range []sim.HostID{h, t.op.Host} {
+		if stalls.WasSaturatedDuring(end, t.saved, at) {
+			gap = cmp.Or(gap, truth.GapIn(d.History.Truth.Host(end), d.History.Lives[end], truth.StaysInTheMesh))
+		}
+	}
+	return gap
 }
 
 // missingDefect returns the known defect that explains why an operation has never reached a host, or nil.

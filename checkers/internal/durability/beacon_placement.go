@@ -85,7 +85,7 @@ func (d *Checker) impliedReceipt(p *trackedOp, beacon sim.HostID, given int) (x 
 		if later.op.Host != p.op.Host || decode.ToKey(later.op.Header.Space) != decode.ToKey(p.op.Header.Space) {
 			continue
 		}
-		for _, r := range slices.Concat(later.receipts, later.holders) {
+		for _, r := range slices.Concat(later.receipts, later.earlyReceipts, later.holders) {
 			if r.host == beacon && r.to == p.op.Host && p.wasSafeSince(beacon, r.at) {
 				return r, true
 			}

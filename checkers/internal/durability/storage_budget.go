@@ -399,8 +399,7 @@ func (d *Checker) mayBePromised(h sim.HostID, p *trackedOp) bool {
 		return wasAsked(q) && q.op.Space == p.op.Space && p.op.Index >= 0 && q.op.Space.PastOf(q.op).Has(p.op.Index)
 	}
 	mayBeRecalled := d.hosts[h].found.Has(p.number) && (d.quotas[h].pinsEssentials || slices.ContainsFunc(d.authored, wasAsked))
-	keepsAncestors := truth.GapIn(d.History.Truth.Host(h), d.History.Lives[h], truth.EvictsPromisedAncestors) == nil
-	return keepsAncestors && (d.History.HasByzantine || mayBeRecalled || slices.ContainsFunc(d.authored[p.number:], covers))
+	return d.History.HasByzantine || mayBeRecalled || slices.ContainsFunc(d.authored[p.number:], covers)
 }
 
 // knowsPromises reports whether the checker knows every record that a host must keep. It does not follow the receipts

@@ -20,6 +20,7 @@ type trackedOp struct {
 	number         int                          // index in Checker.authored
 	safe           container.Bitset             // hosts on which a strict commit covers it
 	receipts       []receipt                    // given while it is not durable
+	earlyReceipts  []receipt                    // those given before it was durable, counted or not; a beacon's also vouches for ancestors
 	counted        []sim.HostID                 // hosts whose receipts reached the author
 	saved          time.Duration                // when the author reported it as saved; 0 until then
 	receiptSources []receiptSource              // at that time
@@ -105,7 +106,7 @@ func (d *Checker) checkDurable(e *sim.Event, n *step.Note, p *trackedOp) {
 		// The peers that it asked first may have answered at last, which would hide that it asked no others.
 		d.checkReceiptRequestsFor(e.Host, []*trackedOp{p}, e.Key.At)
 	}
-	p.receipts = nil
+	p.receipts, p.earlyReceipts = nil, p.receipts
 	peers.awaiting = slices.DeleteFunc(peers.awaiting, func(q *trackedOp) bool { return q == p })
 }
 

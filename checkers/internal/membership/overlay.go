@@ -29,6 +29,8 @@ type Overlay struct {
 	hasSlowLinks bool
 
 	changes        int           // of active views
+	leafStays      int           // how often a host has become a leaf
+	leafChangedAt  time.Duration // when one last did, or rejoined the mesh
 	removals       int           // from active views, since the last sample
 	settledSamples int           // samples at which all hosts had to be connected
 	anchorsOnly    int           // the most hosts that the views alone left disconnected at one of those samples
@@ -43,6 +45,9 @@ type hostState struct {
 	up       bool
 	hasViews bool // it runs release 3; in older releases every connection leads to a neighbour
 	entries  []viewEntry
+
+	isLeaf    bool
+	leafSince time.Duration
 }
 
 type peerConn struct {
@@ -111,6 +116,8 @@ func (o *Overlay) onNote(e *sim.Event, h *hostState, n *step.Note) {
 		if c := model.StateOf[peerConn](o.conns.To(e.Host, peer)); c != nil {
 			c.peerHasViews = false
 		}
+	case n.Kind == step.NoteLeaf:
+		o.onLeafChange(e, h, n.N == 1)
 	case n.Kind != step.NoteNeighbour:
 	case n.N > 0:
 		o.onAdd(e, step.Conn(n.N), viewEntry{peer: peer, space: n.Op})
@@ -238,6 +245,7 @@ func (o *Overlay) Sample(at time.Duration, v sim.View) {
 		for i := range o.hosts[h].entries {
 			o.checkSymmetry(sim.HostID(h), &o.hosts[h].entries[i], at)
 		}
+		o.checkLeafStay(sim.HostID(h), at)
 	}
 	settled := o.hasSettled(at)
 	largest, all := 0, 0
@@ -273,5 +281,6 @@ func (o *Overlay) Verdict(end sim.End) sim.Verdict {
 	o.measured.addMetrics(&o.Builder)
 	o.Series = append(o.Series, report.Downsample(o.connected, 200))
 	return o.Build(end, report.Counts(o.changes, "changes of active views", o.settledSamples,
-		"samples at which all hosts were connected", o.anchorsOnly, "hosts connected only through their anchors"))
+		"samples at which all hosts were connected", o.anchorsOnly, "hosts connected only through their anchors",
+		o.leafStays, "times that a host left the mesh"))
 }

@@ -25,6 +25,7 @@ func newRing(t *testing.T) *ring {
 	}
 	s := &ring{passive: 3, Fixture: checktest.New(t, build, func(tr *truth.Truth) {
 		tr.Views = truth.ViewFigures{Active: 3, Passive: 3, Cycle: 10 * time.Second, Answer: time.Second, Degree: 8}
+		tr.Views.LeafStay = 5 * time.Minute
 		tr.Node.Dials = 2
 		for i := range tr.Hosts {
 			tr.Hosts[i].Honest, tr.Hosts[i].Protocol = true, 3
@@ -99,6 +100,10 @@ func TestEachPropertyFails(t *testing.T) {
 				s.unlink(1, 2)
 				s.link(1, 2)
 			}
+		}},
+		"overlay/leaf-rejoins": {[]sim.HostID{1}, func(s *ring) {
+			s.leave(1)
+			s.Now += s.Truth.Views.LeafStay
 		}},
 		"overlay/fixed-links": {[]sim.HostID{1, 3}, func(s *ring) {
 			s.Truth.Links = func(_ [32]byte, h sim.HostID) []sim.HostID { return []sim.HostID{(h+4)%6 + 1, h%6 + 1} }

@@ -6,7 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 type overlayProperties struct {
 	liveConnections, distinctNeighbours, activeViewSize, passiveViewSize *report.Property
 	fixedLinks                                                           *report.Property
-	connectivity, failureDetection                                       *report.Property
+	connectivity, failureDetection, leafRejoins                          *report.Property
 	symmetricViews, activeViewsFill, passiveViewsFill, stableViews       *report.Property
 }
 
@@ -26,6 +26,8 @@ func declareOverlayProperties(t *report.Table) overlayProperties {
 			"Under a fixed topology, honest hosts are neighbours only along its links, and along all of them once the network has settled."),
 		failureDetection: t.Liveness("failure-detection",
 			"A node removes a crashed peer from its active view in time."),
+		leafRejoins: t.Liveness("leaf-rejoins",
+			"A host that has left the mesh because of a slow link rejoins it in time, whatever its peers do."),
 		symmetricViews: t.Conformance("symmetric-views",
 			"On an undisturbed link, an active view entry is one-sided for no longer than a round trip can take."),
 		activeViewsFill: t.Conformance("active-views-fill",

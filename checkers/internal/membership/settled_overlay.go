@@ -22,7 +22,7 @@ func (o *Overlay) hasSettled(at time.Duration) bool {
 }
 
 // topology returns the overlay of a space among the honest hosts that are up and not retired. Two hosts are linked if each has the
-// other as a neighbour or, with anyConn, if they have any connection.
+// other as a neighbour. Any connection is enough with anyConn, and for a leaf.
 func (o *Overlay) topology(space decode.Key, anyConn bool) (g topology) {
 	position := make([]int, len(o.hosts)) // in g.hosts, from 1
 	for h := range o.hosts {
@@ -33,7 +33,7 @@ func (o *Overlay) topology(space decode.Key, anyConn bool) (g topology) {
 		}
 	}
 	uses := func(a, b sim.HostID) bool {
-		return anyConn || !o.hosts[a].hasViews || o.hosts[a].entry(space, b) != nil
+		return anyConn || !o.hosts[a].hasViews || o.hosts[a].isLeaf || o.hosts[b].isLeaf || o.hosts[a].entry(space, b) != nil
 	}
 	const usualDegree = 8
 	g.edges = make([][]int, len(g.hosts))
@@ -69,6 +69,9 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	isByzantineReplica := func(h truth.Host) bool { return !h.Honest && slices.Contains(h.Spaces, [32]byte(space)) }
 	if outside != 0 && slices.ContainsFunc(o.truth.Hosts, isByzantineReplica) {
 		o.anchorsOnly = max(o.anchorsOnly, hosts-size)
+		size, inside, outside = o.topology(space, true).largestComponent()
+	}
+	if outside != 0 && o.hasLeafChanged(at) {
 		size, inside, outside = o.topology(space, true).largestComponent()
 	}
 	switch p := o.props.connectivity; {
@@ -115,7 +118,8 @@ func (o *Overlay) checkPassiveViewSizes(at time.Duration, space decode.Key, host
 func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []sim.HostID, passive int) {
 	views := &o.truth.Views
 	active, slots, withViews := 0, 0, 0
-	for _, h := range hosts {
+	inMesh := slices.DeleteFunc(slices.Clone(hosts), func(h sim.HostID) bool { return o.hosts[h].isLeaf })
+	for _, h := range inMesh {
 		if !o.hosts[h].hasViews {
 			continue
 		}
@@ -123,7 +127,7 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 		active, withViews = active+n, withViews+1
 		links, _ := o.truth.LimitRange(h, truth.TabLinks)
 		_, side := o.truth.LimitRange(h, truth.SideLinks)
-		slots += min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(hosts)-1)
+		slots += min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(inMesh)-1)
 	}
 	if withViews == 0 {
 		return
@@ -140,6 +144,8 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 		p.Check()
 	case o.hasSlowLinks:
 		p.Skip(skipSlowLinks)
+	case o.hasLeafChanged(at):
+		p.Skip(skipLeaves)
 	case truth.LacksRelay(&o.truth.Signals):
 		p.Skip("no relay")
 	default:
@@ -149,6 +155,8 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 	}
 
 	switch p := o.props.passiveViewsFill; {
+	case len(inMesh) != len(hosts):
+		p.Skip(skipLeaves)
 	case withViews != len(hosts):
 		p.Skip("older releases")
 	case at < time.Duration(views.Passive/6)*views.Cycle:
@@ -163,8 +171,11 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 	}
 }
 
-// A host whose link is saturated keeps few neighbours, and the others swap theirs when it stops.
-const skipSlowLinks = "the run has slow links"
+// A host whose link is saturated gives up its neighbours, and the others swap theirs when it returns.
+const (
+	skipSlowLinks = "the run has slow links"
+	skipLeaves    = "a host has left the mesh"
+)
 
 // checkStability checks that settled views stay much as they are among honest hosts: since the last sample, they have
 // not each lost a neighbour in every cycle.
@@ -180,6 +191,8 @@ func (o *Overlay) checkStability(at time.Duration, views int) {
 		p.Skip(skipFault)
 	case o.removals > limit() && o.hasSlowLinks:
 		p.Skip(skipSlowLinks)
+	case o.removals > limit() && o.hasLeafChanged(at):
+		p.Skip(skipLeaves)
 	default:
 		p.Check()
 		if o.removals > limit() {

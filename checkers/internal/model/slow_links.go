@@ -18,15 +18,21 @@ type slowLink struct {
 
 // HasSlowLinks reports whether any host of a run has a slow link.
 func HasSlowLinks(t *truth.Truth) bool {
-	if t.Net.Rates == nil {
-		return false
-	}
 	for i := range t.Hosts {
-		if up, down := t.Net.Rates(sim.HostID(i + 1)); isSlow(up) || isSlow(down) {
+		if HasSlowLink(t, sim.HostID(i+1)) {
 			return true
 		}
 	}
 	return false
+}
+
+// HasSlowLink reports whether a host's link is slow in either direction.
+func HasSlowLink(t *truth.Truth, h sim.HostID) bool {
+	if t.Net.Rates == nil {
+		return false
+	}
+	up, down := t.Net.Rates(h)
+	return isSlow(up) || isSlow(down)
 }
 
 func isSlow(rate float64) bool { return rate > 0 && rate <= truth.SlowRate }

@@ -274,7 +274,8 @@ func (s *Checker) onDisconnect(e *sim.Event, h *signaler, conn *model.Conn) {
 	h.recordEnd(e, peer)
 	if l := s.redialState(h, peer); l != nil {
 		l.lost, l.wait = at, min(max(2*l.wait, f.RedialMin), f.RedialMax)
-		if e.Kind == sim.OnClose && s.conns.Stalls.HadLaggingPeer(e.Host, at, at) { // it takes no calls for a while
+		mayShedCalls := slices.ContainsFunc(truth.ReleasesOf(s.truth.Host(e.Host)), func(r truth.Release) bool { return r.Compiled })
+		if e.Kind == sim.OnClose && mayShedCalls && s.conns.Stalls.HadLaggingPeer(e.Host, at, at) { // v0.6 does so on a slow link
 			l.wait = s.truth.Node.LongestWait
 			h.pausedUntil = at + l.wait
 		}

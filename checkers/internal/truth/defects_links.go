@@ -8,6 +8,7 @@ const (
 	FloodsSlowLinks       Gap = "floods-slow-links"
 	DropsDistantPeers     Gap = "drops-distant-peers"
 	PollsEverySpace       Gap = "polls-every-space"
+	StaysInTheMesh        Gap = "stays-in-the-mesh"
 )
 
 func linkDefects() (rows []KnownGap) {
@@ -24,6 +25,12 @@ func linkDefects() (rows []KnownGap) {
 			Instead:    "These properties hold for hosts that have at least 6.4 kbit/s for each of their spaces.",
 		})
 	}
+	rows = append(rows, KnownGap{ // earlier releases have FloodsSlowLinks
+		Gap: StaysInTheMesh, Build: released.V06, FixedIn: "after " + released.V06,
+		What:       "keeps its neighbours behind a saturated link, so that a backlog crosses it late",
+		Properties: []string{"delivery/timely-delivery"},
+		Instead:    "The deadline applies to hosts whose link was not saturated.",
+	})
 	for _, build := range []string{released.V03, released.V04, released.V05} {
 		rows = append(rows, KnownGap{
 			Gap: RepeatsQueuedRequests, Build: build, FixedIn: released.V06,

@@ -115,6 +115,7 @@ type Host struct {
 	Schema   uint8  // the highest schema that its release knows
 	Then     uint8  // the release that it runs from its second boot on; 0 if it does not change
 	Beacon   bool
+	Leaf     bool   // it is configured to stay out of the mesh
 	Service  bool   // from release 4 on it signs in as Identity at boot, and runs the applications' services
 	Device   string // the profile of its compute device; empty if it has none
 
@@ -202,6 +203,7 @@ type ViewFigures struct {
 	Active, Passive int           // the most peers of a space in each view
 	Cycle           time.Duration // between two shuffles; links are maintained four times a cycle
 	Answer          time.Duration // a quiet neighbour must answer a probe within this time
+	LeafStay        time.Duration // the longest time for which a slow link keeps a host out of the mesh at once
 	Walks           int           // random walks of one neighbour that are forwarded in a cycle
 	Degree, Side    int           // a tab's connection limit, and the part of it that no active view may use
 }

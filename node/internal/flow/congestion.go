@@ -48,12 +48,7 @@ func (a *Access) IsSlow(now time.Duration) bool { return a.isSlow && now < a.evi
 
 // IsCongested reports whether the link is slow and has requests under way, or whether they are expected to fill it.
 func (a *Access) IsCongested(now time.Duration) bool {
-	return a.IsSlow(now) && a.inFlight() > 0 || a.backlog(now) > queueTarget || a.isJammed(now)
-}
-
-// NeedsProbes reports whether answers have been late, and only probes behind the next requests can show that the link is the cause.
-func (a *Access) NeedsProbes(now time.Duration) bool {
-	return a.firstAt != 0 && now < a.evidenceUntil() && now+slowMemory >= a.provenUntil
+	return a.IsSlow(now) && a.inFlight() > 0 || a.backlog(now) > queueTarget
 }
 
 // WasIdleSince reports whether a request that was sent at or after a time has met no queue.
@@ -71,7 +66,7 @@ func (a *Access) observeQueue(r *Request, x answer) {
 	case !x.isFirst && x.excess < promptDelay/4 && !a.IsSlow(x.at): // a distant peer is never prompt
 		a.forgetQueue()
 	case x.isLate() && a.couldQueue(r.bytesAhead(), x.at):
-		a.onQueued(r, x, a.HasLongQueue(x.at))
+		a.onQueued(r, x)
 	}
 }
 
@@ -97,13 +92,13 @@ func (c *congestion) evidenceUntil() time.Duration {
 
 func (c *congestion) forgetQueue() { c.proof, c.isSlow = proof{}, false }
 
-// onQueued takes an answer that has waited behind the node's own bytes. isStanding says that other round trips have proven a queue.
-func (c *congestion) onQueued(r *Request, x answer, isStanding bool) {
+// onQueued takes an answer that has waited behind the node's own bytes.
+func (c *congestion) onQueued(r *Request, x answer) {
 	if c.firstAt == 0 || x.at >= c.evidenceUntil() {
 		c.forgetQueue()
 		c.firstAt = x.at
 	}
-	if c.take(r, x); c.isComplete() || isStanding && x.isExplainedBy(r) {
+	if c.take(r, x); c.isComplete() {
 		c.provenUntil = x.at + rateMemory
 	}
 	c.isSlow = c.isSlow || x.at < c.provenUntil

@@ -53,8 +53,8 @@ func (p *Path) TakeChunk(bytes int, now time.Duration) bool {
 	default:
 		f.brokenAt = now
 	}
-	if a.hasLimit(now) {
-		f.shareAt = now + leastShare*transferTime(bytes, a.limit)
+	if a.hasLimit(now) { // the limit is a peak, which a leaf's windows may not reach
+		f.shareAt = now + leastShare*transferTime(bytes, min(a.limit, max(a.rate, 2*MinRate)))
 	}
 	return true
 }

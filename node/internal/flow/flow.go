@@ -66,31 +66,21 @@ type Access struct {
 	largest   int // bytes of the largest recent frame of a Stream; the next may be as large
 	largestAt time.Duration
 
-	storedUntil time.Duration // see IsSpreading
-
 	congestion
 	forecast
-	standing   standingQueue
-	unqueuedAt time.Duration // see UnqueuedAt
-	hearing    hearing
-	files      fileShare
-	pushed     pushed
-	window     sharedWindow
-	opposite   *Access // the other direction, which the requests or their answers must pass too; may be nil
+	files    fileShare
+	pushed   pushed
+	window   sharedWindow
+	opposite *Access // the other direction, which the requests or their answers must pass too; may be nil
 }
 
 // Pair makes two directions those of one link.
 func Pair(up, down *Access) { up.opposite, down.opposite = down, up }
 
-// IsStalled reports whether a whole initial window of requests is under way, and none has been answered in time.
-func (a *Access) IsStalled(base, now time.Duration) bool {
-	return a.inFlight() >= initialWindow && now >= a.passedAt+a.timeout(base, initialWindow, now)
-}
-
 // awaited returns the bytes under way on the paths that are not silent.
-func (a *Access) awaited(now time.Duration) (bytes int) {
+func (a *Access) awaited(patience, now time.Duration) (bytes int) {
 	for _, p := range a.busy {
-		if !p.closed && !p.IsSilent(timing.Retry, now) {
+		if len(p.pending) > 0 && !p.IsSilent(patience, now) {
 			bytes += p.inFlight()
 		}
 	}
@@ -131,16 +121,14 @@ func (a *Access) timeout(base time.Duration, bytes int, now time.Duration) time.
 	if a.knowsRate(now) {
 		expected += transferTime(bytes, a.rate)
 	}
-	queued := a.queueDelay(now)
-	if a.opposite != nil {
-		queued = max(queued, a.opposite.queueDelay(now))
-	}
 	if a.opposite != nil && a.opposite.IsSlow(now) {
-		queued = max(queued, a.opposite.slowDelay)
+		expected += a.opposite.slowDelay
 	}
-	expected += queued
 	return max(base, min(2*expected, timing.LongestSilence))
 }
+
+// SlowestTransfer returns how long some bytes take at MinRate.
+func SlowestTransfer(bytes int) time.Duration { return transferTime(bytes, MinRate) }
 
 func transferTime(bytes int, rate int64) time.Duration {
 	return time.Duration(int64(bytes) * int64(time.Second) / rate)
@@ -170,9 +158,6 @@ func (a *Access) onAnswer(r *Request, x answer) {
 	a.measure(r, x.delay, x.at)
 	a.observeQueue(r, x)
 	a.window.confirm(r, x)
-	if r.key.Kind == Probe || x.delay < shortDelay {
-		a.ObserveRoundTrip(r.path.peer, r.sentAt, x.at)
-	}
 	if r.sharedEnd > a.passed {
 		a.passed, a.passedAt = r.sharedEnd, x.at
 	}

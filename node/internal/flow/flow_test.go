@@ -238,8 +238,5 @@ func TestLateAnswersThatProveNoQueue(t *testing.T) {
 		if a.IsSlow(now) != c.wantSlow {
 			t.Errorf("%s: slow %v", c.name, !c.wantSlow)
 		}
-		if c.kind == Receipt && !a.NeedsProbes(now) {
-			t.Errorf("%s: no probes are asked for", c.name)
-		}
 	}
 }

@@ -23,13 +23,25 @@ func (p *pushed) add(bytes int, now time.Duration) {
 	p.bytes += bytes
 }
 
-func (p *pushed) take(now time.Duration) int {
+func (p *pushed) recent(now time.Duration) int {
 	if now >= p.since+pushMemory {
 		return 0
 	}
-	bytes := p.bytes
+	return p.bytes
+}
+
+func (p *pushed) take(now time.Duration) int {
+	bytes := p.recent(now)
 	p.bytes = 0
 	return bytes
+}
+
+// PushRoom returns the bytes that may be pushed before the next answer.
+func (p *Path) PushRoom(now time.Duration) int {
+	if p.access.IsBlocked(now) {
+		return 0
+	}
+	return max(p.window, leastSharedWindow) - p.inFlight() - p.pushed.recent(now)
 }
 
 // Push registers bytes that the peer does not answer. The next request covers them. It reports whether they are so many that the
@@ -40,7 +52,6 @@ func (p *Path) Push(bytes int, now time.Duration) (needsProbe bool) {
 	p.pushed.add(bytes, now)
 	a.pushed.add(bytes, now)
 	a.window.add(bytes, now)
-	isSteady := p.addPushed(bytes, now)
 	if a.window.needsProbe() {
 		return true
 	}
@@ -48,7 +59,7 @@ func (p *Path) Push(bytes int, now time.Duration) (needsProbe bool) {
 		return p.pushed.bytes >= max(smallBytes, int(a.limit/16))
 	}
 	isBurst := p.pushed.bytes >= bulkBytes && a.pushed.bytes >= 2*bulkBytes
-	return (isBurst || isSteady) && now >= p.lastSentAt+pushMemory
+	return isBurst && now >= p.lastSentAt+pushMemory
 }
 
 // forecast predicts the queue of a link that has been slow.
@@ -67,11 +78,13 @@ func (f *forecast) hasLimit(now time.Duration) bool {
 // HasBeenSlow reports whether the link has been found slow in the last minutes, even if it is idle now.
 func (a *Access) HasBeenSlow(now time.Duration) bool { return a.hasLimit(now) }
 
-// NoteStored records that a peer has stored an operation of this node, with its ancestors.
-func (a *Access) NoteStored(now time.Duration) { a.storedUntil = now + slowMemory }
-
-// IsSpreading reports whether peers keep storing this node's operations, so that others can get them there.
-func (a *Access) IsSpreading(now time.Duration) bool { return now < a.storedUntil }
+// AssumeSlow treats the link as one that has been slow, until answers show a higher rate. The windows of a leaf prevent the queue that
+// would prove it, and files would then take as much of the link as operations.
+func (a *Access) AssumeSlow(now time.Duration) {
+	if !a.hasLimit(now) {
+		a.limit, a.limitAt = 2*MinRate, now
+	}
+}
 
 // backlog returns for how long the link is expected to be busy.
 func (f *forecast) backlog(now time.Duration) time.Duration {

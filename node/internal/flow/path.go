@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -38,7 +39,6 @@ type Key struct {
 // Path is one direction of the data on one connection.
 type Path struct {
 	queue
-	lag
 	access  *Access
 	peer    step.Addr
 	pending []Request // those beyond passed, oldest first
@@ -82,7 +82,6 @@ func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 	p.access.markBusy(p)
 	r := Request{path: p, key: key, sentAt: now, bytes: bytes, firstSentAt: firstSentAt, delivered: p.access.delivered, mark: mark}
 	r.end, r.sharedEnd = p.add(bytes, now), p.access.add(bytes, now)
-	r.pushedEnd = p.cover(now)
 	r.ahead, r.sharedAhead = p.inFlight(), p.access.inFlight()
 	if len(p.pending) == maxPending {
 		p.pending = p.pending[1:]
@@ -123,8 +122,6 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	if isFirst || delay < p.leastDelay {
 		p.leastDelay = delay
 	}
-	p.confirm(&r, delay-p.leastDelay-p.rampTime(&r), now)
-	p.compareWithOthers(delay, isFirst, now)
 	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
 	least := p.leastDelay
 	if p.access.IsSlow(now) || !p.knowsLeast { // a new path has never seen the link without its queue
@@ -139,6 +136,11 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	return true
 }
 
+// Withdraw forgets a request that will get no answer. The next answer covers its bytes.
+func (p *Path) Withdraw(request *Request) {
+	p.pending = slices.DeleteFunc(p.pending, func(r Request) bool { return r.end == request.end })
+}
+
 // rampTime returns the further round trips that the pushes before a probe take on a free link. A connection sends only its congestion
 // window in each.
 func (p *Path) rampTime(r *Request) time.Duration {
@@ -147,19 +149,6 @@ func (p *Path) rampTime(r *Request) time.Duration {
 		return 0
 	}
 	return min(p.leastDelay, promptDelay) * time.Duration(min(r.ahead/usualWindow, mostTrips))
-}
-
-// compareWithOthers compares a delay with the fastest answer of all peers. The path's own fastest may include a queue that
-// was there from its start.
-func (p *Path) compareWithOthers(delay time.Duration, isFirst bool, now time.Duration) {
-	least := p.access.window.least
-	switch {
-	case least == 0:
-	case isFirst && delay >= 2*least+longLag:
-		p.laggedUntil = now + lagMemory
-	case delay < min(p.leastDelay, 2*least+promptDelay)+promptDelay/2:
-		p.access.unqueuedAt = now
-	}
 }
 
 // fitWindow sets the window to the bytes that would wait for queueTarget, given that some have taken a delay.
@@ -192,8 +181,8 @@ func (p *Path) HasRoom(now time.Duration) bool {
 // HasRoomForPack is HasRoom for a transfer that has the peer's link to itself. Retransmissions look like a queue, and would shrink
 // the window until the connection is idle between two frames.
 func (p *Path) HasRoomForPack(now time.Duration) bool {
-	const leastInFlight = 12 << 10
-	return p.HasRoom(now) || p.inFlight() < leastInFlight && !p.access.IsDelayed(now)
+	const leastInFlight = 20 << 10
+	return (p.HasRoom(now) || p.inFlight() < leastInFlight) && p.access.HasRoomForBacklog(false, now)
 }
 
 // HasSharedRoom is HasRoom for a caller that could use any of several paths. On a slow link, they all share one window. An idle
@@ -205,7 +194,7 @@ func (p *Path) HasSharedRoom(now time.Duration) bool {
 	if !p.access.IsSlow(now) || isDueATurn {
 		return p.HasRoom(now)
 	}
-	return p.HasRoom(now) && p.access.awaited(now) <= p.window
+	return p.HasRoom(now) && p.access.awaited(timing.Retry, now) <= p.window
 }
 
 // IsBackedUp reports whether the link is expected to be busy for long. Data that can wait then does, even on an idle path.
@@ -213,11 +202,6 @@ func (p *Path) IsBackedUp(now time.Duration) bool { return p.access.backlog(now)
 
 // IsLimited reports whether the path, or the link that it shares, has been found to queue requests.
 func (p *Path) IsLimited(now time.Duration) bool { return p.hasQueued || p.access.IsSlow(now) }
-
-// IsCrowded reports whether the node's own link is congested, and not only with the requests of this path.
-func (p *Path) IsCrowded(now time.Duration) bool {
-	return p.access.IsCongested(now) && p.access.inFlight() > p.inFlight()
-}
 
 // IsIdle reports whether the path has no request under way.
 func (p *Path) IsIdle() bool { return p.inFlight() == 0 }
@@ -240,7 +224,7 @@ func (p *Path) FrameBytes(now time.Duration) int {
 	if p.access.IsSlow(now) {
 		return p.access.FrameBytes(now)
 	}
-	return max(p.Window()/4, minFrame)
+	return max(p.Window()/4, usualFrame)
 }
 
 // Delay returns how long the last answer took, or 0 if there has been none.

@@ -8,10 +8,13 @@ import (
 )
 
 // A dozen connections can each keep to a small window, and still fill a slow uplink for half a minute. The answers that would prove
-// it slow then wait in that queue. So pushes on all connections share one window, which needs no such proof: it starts small, and
+// it slow then wait in that queue. So writes and pushes on all connections share one window, which needs no such proof: it starts small, and
 // grows with the rate that the link has shown.
 
-const leastSharedWindow = 8 << 10
+const (
+	leastSharedWindow = 8 << 10
+	slowWindow        = 16 << 10 // for a link that may be the slowest, which needs two seconds for it
+)
 
 // sharedWindow counts all bytes that the node has sent, whether a peer answers them or not. The link carries them in order, so an
 // answer from any peer confirms the earlier ones.
@@ -41,14 +44,37 @@ func (w *sharedWindow) limit() int {
 	return w.size
 }
 
-func (w *sharedWindow) room() int { return w.limit() - int(min(w.sent-w.confirmed, maxWindow)) }
+// proven returns the size of the window if the link has shown a rate for it, and otherwise slowWindow.
+func (w *sharedWindow) proven() int {
+	if w.size > initialWindow {
+		return w.size
+	}
+	return slowWindow
+}
+
+// HasRoomForBacklog reports whether another write of a backlog may be sent on any path. On a link that may be slow the window is
+// fixed, and small enough that the node's requests for operations do not wait behind it for long.
+func (a *Access) HasRoomForBacklog(mayBeSlow bool, now time.Duration) bool {
+	if mayBeSlow {
+		return a.awaited(timing.LongestSilence, now) < slowWindow
+	}
+	return a.awaited(timing.Retry, now) < a.window.proven() && !a.IsBlocked(now)
+}
+
+// IsBlocked reports whether the shared window is full, and an answer should have come by now. The link is then slow or down. A closed
+// connection still sends what it has been given, so anything more would hold the link up long after the node has noticed.
+func (a *Access) IsBlocked(now time.Duration) bool {
+	w := &a.window
+	isFull := w.sent-w.confirmed >= int64(w.proven())
+	return isFull && w.requestedAt != 0 && now >= w.requestedAt+w.least+promptDelay
+}
 
 // add takes sent bytes. It forgets the earlier ones if even the slowest link has carried them by now, and an old reason to shrink.
 func (w *sharedWindow) add(bytes int, now time.Duration) {
 	if w.requestedAt == 0 && now >= w.since+transferTime(int(w.sent-w.confirmed), 2*MinRate) {
 		w.confirmed, w.covered, w.since = w.sent, w.sent, now
 	}
-	if w.size < initialWindow && now >= w.shrunkAt+lagMemory {
+	if w.size < initialWindow && now >= w.shrunkAt+2*timing.LongestWait {
 		w.size = 0
 	}
 	w.sent += int64(bytes)
@@ -90,23 +116,4 @@ func (w *sharedWindow) confirm(r *Request, x answer) {
 	default:
 		w.latePeer = r.path.peer
 	}
-}
-
-// SharedRoom returns the bytes that all connections together may still push before the next answer.
-func (a *Access) SharedRoom() int { return a.window.room() }
-
-// IsNarrow reports whether the link has lately carried no more than the first window.
-func (a *Access) IsNarrow() bool { return a.window.limit() <= initialWindow }
-
-// isJammed reports whether a narrow shared window has been blocked for long, although peers are heard.
-func (a *Access) isJammed(now time.Duration) bool {
-	since := max(a.window.requestedAt, a.hearing.since)
-	isLong := now >= since+a.window.least+queueTarget && now < since+timing.LongestWait
-	return isLong && a.IsNarrow() && a.IsBlocked(now) && now < a.hearing.at+queueTarget
-}
-
-// IsBlocked reports whether the shared window is full, and an answer should have come by now.
-func (a *Access) IsBlocked(now time.Duration) bool {
-	w := &a.window
-	return w.room() <= 0 && w.requestedAt != 0 && now >= w.requestedAt+w.least+promptDelay
 }

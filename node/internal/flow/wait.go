@@ -18,10 +18,8 @@ type Request struct {
 	end, sharedEnd     int64         // its position in the queues of the path and of the access link
 	ahead, sharedAhead int           // the bytes in flight there when it was sent, with its own
 	aheadSince         time.Duration // when the first of those on its path was sent
-	pushedEnd          int64         // the bytes that had been pushed on its path
 	delivered          int64         // Access.delivered at that time
 	mark               windowMark
-	isCounted          bool // as overdue; see Access.Hear
 }
 
 // SentAt returns when the request was sent.

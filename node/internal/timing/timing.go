@@ -55,6 +55,13 @@ const (
 	LongestWait    = 30 * time.Second // for one request, while those before it are being answered
 )
 
+// Leaves.
+const (
+	LeafLinger   = 8 * time.Second // a leaf rejoins the mesh once its link has had no queue for this long, which doubles at a relapse
+	LeafStay     = 5 * time.Minute // it rejoins after this long in any case
+	LeafRotation = time.Minute     // between two replacements of its oldest bridge
+)
+
 // Checkpoints.
 const (
 	CheckpointPeriod = 5 * time.Second        // new work waits this long for a checkpoint, unless it is urgent

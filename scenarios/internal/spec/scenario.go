@@ -106,6 +106,8 @@ type Group struct {
 	Up   BitRate `yaml:"up,omitempty"`   // rate of each host's uplink, as in 2 Mbit/s; 0 means that of its site or the network
 	Down BitRate `yaml:"down,omitempty"` // rate of each host's downlink; 0 means that of its site or the network
 
+	Leaf bool `yaml:"leaf,omitempty"` // each host stays out of the mesh and only pulls, as it otherwise does while its link is too slow; from release 3 on
+
 	Command []string `yaml:"command,omitempty"` // a program and its arguments: the hosts are external nodes, which it runs; needs --allow-exec
 
 	LaterCommands [][]string `yaml:"later_commands,omitempty"` // with Command: the command of each later boot, on the same disk; the last one stays

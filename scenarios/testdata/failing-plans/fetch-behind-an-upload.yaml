@@ -1,8 +1,8 @@
-# A phone fetches a file from another, which is uploading it to a beacon. A flooder fills the downlinks of both, so answers take
-# seconds. The holder sends no chunk although its uplink is nearly idle, and the fetch gives up (convergence/file-fetch-served).
+# A phone fetches a file from another. A hoarder fills the downlinks of both until they become leaves and disconnect it. A new
+# connection or an answer then takes over 10 s, and the fetch gives up (convergence/file-fetch-served).
 lgos-sim-plan: 1
 seed: 2259699749350594
-luck: 6
+luck: 5
 nodes: 8
 device: ""
 scenario:

@@ -1,5 +1,4 @@
-# The backlog of a phone with an uplink of 64 kbit/s reaches the others too late (delivery/timely-delivery).
-# The backlog goes to beacons, and the upkeep of twelve neighbours would take half of the uplink. About half of all network seeds fail.
+# A phone with an uplink of 64 kbit/s has a backlog for its beacons. The upkeep of twelve neighbours would take half of that link.
 lgos-sim-plan: 1
 seed: 2988795834750309
 nodes: 21

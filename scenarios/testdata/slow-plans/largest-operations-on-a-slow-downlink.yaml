@@ -1,6 +1,4 @@
-# A flooder writes operations of the largest size, each of which takes 8 s at 64 kbit/s. The host gets them more than once, and closes honest
-# links that are silent behind them, so a checkpoint arrives late (delivery/timely-delivery). The network model adds to this, since whole
-# messages take turns on a downlink.
+# A flooder writes operations of the largest size, each of which takes 8 s at 64 kbit/s. The host must not ask for them again meanwhile.
 lgos-sim-plan: 1
 seed: 337513874278702
 nodes: 10

@@ -1,5 +1,4 @@
-# A host with 64 kbit/s returns with a thousand operations to fetch. It does not know yet that its link is slow, and starts another pull every
-# 3 s. Their duplicates fill the downlink for a minute, and the last operations arrive late (delivery/timely-delivery).
+# A host with 64 kbit/s returns with a thousand operations to fetch, and does not know yet that its link is slow.
 lgos-sim-plan: 1
 seed: 1196768989327748
 luck: 2

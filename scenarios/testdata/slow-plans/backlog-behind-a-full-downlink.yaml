@@ -1,5 +1,4 @@
-# A host with a backlog of 290 kB has 128 kbit/s up and 64 down. Flooded copies, frontiers and a trespasser's operations fill its
-# downlink, so it answers pulls one operation at a time, its uplink idles, and the backlog arrives late (delivery/timely-delivery).
+# A host with a backlog of 290 kB has 128 kbit/s up and 64 down, which flooded copies and a trespasser's operations would fill in the mesh.
 lgos-sim-plan: 1
 seed: 2941009425339995
 luck: 6

@@ -1,6 +1,4 @@
-# A backlog of 380 kB and some photos wait for an uplink of 128 kbit/s, in a space without beacons. Neighbours pull operations that
-# their author also sends for receipts, so first copies get a quarter of the link, and the last ones arrive late
-# (delivery/timely-delivery).
+# A backlog of 380 kB and some photos wait for an uplink of 128 kbit/s, in a space without beacons.
 lgos-sim-plan: 1
 seed: 1856026900504904
 nodes: 6

@@ -1,6 +1,4 @@
-# A host with 64 kbit/s returns with a thousand operations to fetch, and gets the last of them too late (delivery/timely-delivery).
-# About half of all network seeds fail. Once it is fixed, this plan also checks that the downlink does not go to the neighbours' sketches,
-# to erased operations that the host takes for withheld, or to packs of a pull that it has given up.
+# A host with 64 kbit/s returns with a thousand operations to fetch. Its downlink must not go to sketches, or to pulls that it has given up.
 lgos-sim-plan: 1
 seed: 1196768989327748
 luck: 3

@@ -1,5 +1,4 @@
-# A phone at 64 kbit/s has a backlog with operations of 24 kB, in a sealed space whose quorum has three beacons. Each of them
-# is sent a copy, and the backlog does not reach the others in time (convergence/equal-final-sets).
+# A phone at 64 kbit/s has a backlog with operations of 24 kB, in a sealed space whose quorum has three beacons. One beacon is Byzantine.
 lgos-sim-plan: 1
 seed: 1621134313405370
 nodes: 13

@@ -1,5 +1,4 @@
-# A phone has a backlog of about 300 kB after a partition, and its paths are long and lose 1 % of their packets. It sends the backlog
-# to one neighbour, and only then to a second, so the last writes get their second receipt late (durability/durable-latency).
+# A phone has a backlog of about 300 kB after a partition. Its link is fast, but its paths are long and lose 1 % of their packets.
 lgos-sim-plan: 1
 seed: 1891407736070161
 luck: 1456011346567129

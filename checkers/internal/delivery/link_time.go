@@ -1,0 +1,107 @@
+package delivery
+
+import (
+	"crypto/sha256"
+	"sort"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+	"github.com/lifegraph-os/lgos-sim/sim"
+)
+
+// No node can move a backlog faster than its link's rate. So an operation's deadline grows by the time that first copies of other
+// operations have needed on the slow links of its author and its receiver. Repeats and all other traffic get no allowance.
+
+// firstCopies lists when an operation has crossed one direction of a slow link for the first time.
+type firstCopies struct {
+	at    []time.Duration
+	bytes []int // in all, up to and including each
+}
+
+func (c *firstCopies) add(at time.Duration, bytes int) {
+	c.bytes = append(c.bytes, c.before(len(c.at))+bytes)
+	c.at = append(c.at, at)
+}
+
+func (c *firstCopies) before(i int) int {
+	if i == 0 {
+		return 0
+	}
+	return c.bytes[i-1]
+}
+
+// since returns the bytes of the copies from a time on.
+func (c *firstCopies) since(from time.Duration) int {
+	i := sort.Search(len(c.at), func(i int) bool { return c.at[i] >= from })
+	return c.before(len(c.at)) - c.before(i)
+}
+
+// linkUse is what the slow link of one host has carried.
+type linkUse struct {
+	up, down firstCopies
+	counted  map[decode.Key]bool
+	foreign  map[decode.Key]int // the sizes of the operations that it has received, and that no honest host has written
+}
+
+// slowLinkUse returns the empty records of the hosts that have a slow link.
+func slowLinkUse(t *truth.Truth) map[sim.HostID]*linkUse {
+	use := map[sim.HostID]*linkUse{}
+	for i := range t.Hosts {
+		if h := sim.HostID(i + 1); model.HasSlowLink(t, h) {
+			use[h] = &linkUse{counted: map[decode.Key]bool{}, foreign: map[decode.Key]int{}}
+		}
+	}
+	return use
+}
+
+// noteForeignOps takes a frame that a host has received. The history does not know the operations that Byzantine hosts make up.
+func (d *Checker) noteForeignOps(h sim.HostID, frame []byte) {
+	use := d.linkUse[h]
+	if use == nil {
+		return
+	}
+	for raw := range d.History.PushedOps(decode.OpsIn(frame)) {
+		var parts [][]byte
+		if d.index.find(raw) == nil && d.History.CBOR.Unmarshal(raw, &parts) == nil && len(parts) > 0 {
+			use.foreign[sha256.Sum256(parts[0])] = len(raw)
+		}
+	}
+}
+
+// countFirstCopy takes an operation that a host has applied.
+func (d *Checker) countFirstCopy(e *sim.Event, id decode.Key) {
+	t, receiver := d.tracked[id], d.linkUse[e.Host]
+	switch {
+	case t == nil && receiver != nil:
+		receiver.count(&receiver.down, id, receiver.foreign[id], e.Key.At)
+	case t != nil && t.op.Host != e.Host:
+		if receiver != nil {
+			receiver.count(&receiver.down, id, len(t.op.Bytes), e.Key.At)
+		}
+		if author := d.linkUse[t.op.Host]; author != nil {
+			author.count(&author.up, id, len(t.op.Bytes), e.Key.At)
+		}
+	}
+}
+
+func (u *linkUse) count(direction *firstCopies, id decode.Key, bytes int, at time.Duration) {
+	if !u.counted[id] {
+		u.counted[id] = true
+		direction.add(at, bytes)
+	}
+}
+
+// linkTime returns for how long first copies have used an author's slow uplink and a receiver's slow downlink since a time.
+func (d *Checker) linkTime(author, receiver sim.HostID, from time.Duration) (total time.Duration) {
+	if use := d.linkUse[author]; use != nil {
+		up, _ := model.TimesOnLink(d.History.Truth.Truth, author, use.up.since(from))
+		total += up
+	}
+	if use := d.linkUse[receiver]; use != nil {
+		_, down := model.TimesOnLink(d.History.Truth.Truth, receiver, use.down.since(from))
+		total += down
+	}
+	return total
+}

@@ -1,0 +1,52 @@
+package flow
+
+import (
+	"testing"
+	"time"
+)
+
+func TestFilesKeepAShareOfAReservedLink(t *testing.T) {
+	l := &line{rate: 8_000, roundTrip: 20 * time.Millisecond}
+	paths := l.paths(4)
+	l.transfer(paths, 4<<10, time.Minute)
+	for len(l.due) > 0 {
+		l.answerNext()
+	}
+	const seconds = 120
+	chunks := 0
+	for range seconds {
+		l.now += time.Second
+		l.Reserve(l.now)
+		if paths[0].TakeChunk(chunk, l.now) {
+			chunks++
+		}
+	}
+	if share := float64(chunks*chunk) / float64(seconds*l.rate); share < 0.1 || share > 0.25 {
+		t.Errorf("files got %.2f of the link, want about a sixth", share)
+	}
+}
+
+func TestWaitingPeerGetsAChunkDuringATurn(t *testing.T) {
+	l := &line{rate: 8_000, roundTrip: 20 * time.Millisecond}
+	paths := l.paths(4)
+	l.transfer(paths, 4<<10, time.Minute)
+	for len(l.due) > 0 {
+		l.answerNext()
+	}
+	var chunks [2]int
+	if !paths[0].TakeChunk(chunk, l.now) {
+		t.Fatal("an idle link takes no chunk")
+	}
+	l.PushBlind(chunk, l.now)
+	for end := l.now + longestTurn - time.Second; l.now < end; l.now += 50 * time.Millisecond {
+		for _, i := range []int{1, 0} { // the older request is first in the outbox
+			if paths[i].TakeChunk(chunk, l.now) {
+				l.PushBlind(chunk, l.now)
+				chunks[i]++
+			}
+		}
+	}
+	if chunks[1] < 2 || chunks[0] < 3*chunks[1] {
+		t.Errorf("the peer that has the turn got %d chunks, and the other %d", chunks[0], chunks[1])
+	}
+}

@@ -1,0 +1,162 @@
+package overlay
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// onlyPrompt returns the delays of peers that are all late but one.
+func onlyPrompt(peer step.Addr) func(step.Addr) time.Duration {
+	return func(p step.Addr) time.Duration {
+		if p == peer {
+			return prompt
+		}
+		return late
+	}
+}
+
+func TestLateAnswersOfAllPeersMakeALeaf(t *testing.T) {
+	r := newProbedRig(LeafWhenSlow)
+	r.delay = everyPeer(late)
+	took, changed := r.runUntilChange(time.Minute)
+	if least := longQueue + proofPeriod; !changed || took < least || took > least+2*watchGap {
+		t.Fatalf("leaf: %v after %v, want a leaf soon after %v", changed, took, least)
+	}
+	if n, links := len(r.Neighbours(theSpace)), len(r.Links()); n != 0 || links != len(r.bridges()) {
+		t.Errorf("%d neighbours and %d links, want only the bridges %v", n, links, r.bridges())
+	}
+	l := r.accept(20, 20, false)
+	r.Take(l, &wire.Neighbour{Space: theSpace, Urgent: true}, &r.out)
+	if l.First(theSpace) {
+		t.Error("a leaf admits a neighbour")
+	}
+}
+
+// TestWhatMakesNoLeaf changes one thing each in the run of TestLateAnswersOfAllPeersMakeALeaf.
+func TestWhatMakesNoLeaf(t *testing.T) {
+	for name, change := range map[string]func(*probedRig){
+		"one prompt peer":  func(r *probedRig) { r.delay = onlyPrompt(13) },
+		"a fast full link": func(r *probedRig) { r.rate = 2 * meshRate },
+		"a server":         func(r *probedRig) { r.cfg.Leaf = NeverLeaf },
+		"static peers":     func(r *probedRig) { r.cfg.Static = true },
+		"a short queue":    func(r *probedRig) { r.delay = everyPeer(longQueue / 2) },
+		"a passing queue": func(r *probedRig) {
+			r.delay = everyPeer(longQueue + proofPeriod/2)
+			r.run(2 * watchGap)
+			r.delay = everyPeer(prompt)
+		},
+	} {
+		r := newProbedRig(LeafWhenSlow)
+		r.delay = everyPeer(late)
+		change(r)
+		if took, _ := r.runUntilChange(time.Minute); r.IsLeaf() {
+			t.Errorf("%s: a leaf after %v", name, took)
+		}
+	}
+}
+
+// TestSilenceMakesNoLeaf cuts a node off while it suspects a queue. Its answers are still late when packets arrive again.
+func TestSilenceMakesNoLeaf(t *testing.T) {
+	r := newProbedRig(LeafWhenSlow)
+	r.delay = everyPeer(late)
+	r.run(longQueue + 2*watchGap)
+	if !r.MayBeSlow() {
+		t.Fatal("late answers raise no suspicion")
+	}
+	r.rate = 0
+	r.run(proofPeriod + time.Second)
+	r.rate = 16_000
+	r.run(time.Second)
+	if r.MayBeSlow() {
+		t.Errorf("after an outage, the node still suspects a queue; leaf: %v", r.IsLeaf())
+	}
+}
+
+func TestShortQueueMakesALeafDuringABacklog(t *testing.T) {
+	r := newProbedRig(LeafWhenSlow)
+	r.delay = everyPeer(longQueue / 2)
+	for range 2 * proofPeriod / time.Second {
+		r.NoteBacklog()
+		r.run(time.Second)
+	}
+	if !r.IsLeaf() {
+		t.Error("the node stays in the mesh")
+	}
+}
+
+// TestOnePromptBridgeEndsAStay also checks that the linger doubles when the queue soon returns.
+func TestOnePromptBridgeEndsAStay(t *testing.T) {
+	r := newLeaf()
+	for _, linger := range []time.Duration{timing.LeafLinger, 2 * timing.LeafLinger} {
+		bridge := r.bridges()[0]
+		r.delay = onlyPrompt(bridge)
+		for i := range r.answers {
+			r.answers[i].at = 0 // the queue is gone
+		}
+		took, changed := r.runUntilChange(time.Minute)
+		if !changed || took < linger || took > linger+proofPeriod+watchGap {
+			t.Fatalf("rejoined: %v after %v, want that soon after %v", changed, took, linger)
+		}
+		r.run(time.Second)
+		if r.views[0].neighbour(bridge) == nil {
+			t.Fatalf("bridge %d has not become a neighbour", bridge)
+		}
+		r.delay = everyPeer(late)
+		if _, changed := r.runUntilChange(time.Minute); !changed {
+			t.Fatal("the queue is back, and the node stays in the mesh")
+		}
+	}
+}
+
+func TestLatePeersCannotKeepALeaf(t *testing.T) {
+	for _, delay := range []time.Duration{late, time.Hour} {
+		r := newLeaf()
+		r.delay = everyPeer(delay)
+		if took, _ := r.runUntilChange(2 * timing.LeafStay); took != timing.LeafStay {
+			t.Errorf("with answers after %v, the stay lasts %v, want %v", delay, took, timing.LeafStay)
+		}
+	}
+}
+
+func TestForcedLeafStaysOne(t *testing.T) {
+	r := newProbedRig(AlwaysLeaf, 1, 2, 3, 4)
+	r.runUntilChange(2 * timing.LeafStay)
+	if n := len(r.Neighbours(theSpace)); !r.IsLeaf() || n != 0 || len(r.bridges()) != r.cfg.Least+1 {
+		t.Errorf("leaf: %v, with %d neighbours and the bridges %v", r.IsLeaf(), n, r.bridges())
+	}
+}
+
+func TestNewLeafPrefersContactsAsBridges(t *testing.T) {
+	got := newLeaf(1, 2).bridges()
+	if len(got) != 3 || !slices.Equal(got[:2], []step.Addr{1, 2}) {
+		t.Errorf("the bridges are %v, want contacts 1 and 2 and one neighbour", got)
+	}
+}
+
+// TestBridgesRotate checks that the oldest bridge is replaced in every period, and by another peer only after all contacts.
+func TestBridgesRotate(t *testing.T) {
+	r := newProbedRig(AlwaysLeaf, 1, 2, 3, 4, 5)
+	for _, want := range [][]step.Addr{{1, 2, 3}, {2, 3, 4}, {3, 4, 5}} {
+		if got := r.bridges(); !slices.Equal(got, want) {
+			t.Fatalf("at %v, the bridges are %v, want %v", r.Now(), got, want)
+		}
+		r.run(timing.LeafRotation)
+	}
+	if got := r.bridges(); len(got) != 3 || got[2] < 11 {
+		t.Errorf("after all contacts, the bridges are %v, want one of 11 to 14 last", got)
+	}
+}
+
+func TestLeafWithABeaconKeepsOneBridge(t *testing.T) {
+	r := newProbedRig(AlwaysLeaf, 1, 2, 3)
+	r.Pin(9)
+	r.run(10 * time.Second)
+	if got := r.bridges(); len(got) != 1 || r.LinkTo(9) == nil {
+		t.Errorf("the bridges are %v, and the link to the beacon is %v", got, r.LinkTo(9))
+	}
+}

@@ -1,0 +1,145 @@
+package overlay
+
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+)
+
+// A node cannot see the queues of its own link, but every round trip passes both of them. So while it has traffic, it probes a
+// neighbour now and then. If the answer is late, it probes all its peers. The queue is on its own link if none answers in time for
+// a while, although packets keep arriving:
+//
+//   - One late peer proves nothing, since the queue may be at that peer. No set of peers can outweigh one prompt answer.
+//   - Silence proves nothing, since the node may be offline.
+//   - A short time proves nothing, since all connections pause after an outage until they retransmit.
+
+const (
+	watchedBytes = 16 << 10        // with headers; a link that carries less within proofPeriod has room, and is not probed
+	watchGap     = time.Second     // the least time between two probes on a link
+	proofPeriod  = 4 * time.Second // outlasts a browser's longest retransmission timeout
+
+	// The delay that a queue must add. The windows of files keep a queue of one second, which alone is no reason to leave.
+	longQueue    = 2 * time.Second
+	backlogQueue = 400 * time.Millisecond // while a backlog of operations shares the link with the mesh's upkeep
+
+	// A link can be full before the first probe is answered, and then even the fastest answer has waited. So no more than
+	// this is taken for a peer's distance.
+	longestPath = 1200 * time.Millisecond
+
+	meshRate = 250_000 // in bytes per second; a link that carries this much can afford the mesh, even if it is full
+)
+
+// queueWatch is the state with which a node looks for a standing queue on its own link.
+type queueWatch struct {
+	bytes     int // sent and received since countedAt
+	countedAt time.Duration
+	probedAt  time.Duration // of the last probe
+	dueAt     time.Duration // of the first probe since the last prompt answer; 0 if there is none
+	heardAt   time.Duration // of the last packet on a reliable channel
+	reachedAt time.Duration // when the latest probe that has been answered was sent
+	promptAt  time.Duration // of the last answer that met no queue
+
+	lateSince    time.Duration // 0 unless all answers are late
+	sent, gotten int           // bytes since then
+}
+
+// NoteReliable must be called for every packet of a reliable channel. A packet's own length may explain the silence before it.
+func (o *Overlay) NoteReliable(bytes int) {
+	q := &o.queue
+	if !o.isLeaf && o.now > q.heardAt+proofPeriod+flow.SlowestTransfer(bytes) {
+		q.dueAt, q.lateSince = 0, 0
+	}
+	q.heardAt = o.now
+	q.bytes += bytes + packetOverhead
+	q.gotten += bytes
+}
+
+func (q *queueWatch) noteSent(bytes int) {
+	q.bytes += bytes + packetOverhead
+	q.sent += bytes
+}
+
+// MayBeSlow reports whether the node is a leaf, or is finding out whether it should be one. Whatever it sends to many peers at once
+// would then still be queued long after it has left the mesh.
+func (o *Overlay) MayBeSlow() bool { return o.isLeaf || o.queue.lateSince != 0 }
+
+// promptDelay returns the longest delay of an answer on a link that has met no queue.
+func (o *Overlay) promptDelay(l *Link) time.Duration {
+	distance := min(l.roundTrip(), longestPath)
+	switch {
+	case o.hasBacklog() && o.queue.lateSince != 0: // the windows of a full link let its queue come and go
+		return distance + backlogQueue/2
+	case o.hasBacklog():
+		return distance + backlogQueue
+	}
+	return distance + longQueue
+}
+
+// awaitProbe takes a probe that is under way on a link.
+func (o *Overlay) awaitProbe(l *Link) {
+	if o.queue.dueAt == 0 {
+		o.queue.dueAt = o.now + o.promptDelay(l)
+	}
+}
+
+// noteRoundTrip takes the answer to a probe.
+func (o *Overlay) noteRoundTrip(l *Link) {
+	q, delay := &o.queue, l.Upload().Delay()
+	q.reachedAt = max(q.reachedAt, o.now-delay)
+	if delay < o.promptDelay(l) {
+		q.dueAt, q.lateSince, q.promptAt = 0, 0, o.now
+	}
+}
+
+// MayBeQueued reports whether the answer to a request that a leaf has sent at some time may still be in its queue.
+func (o *Overlay) MayBeQueued(sentAt time.Duration) bool {
+	return o.isLeaf && o.queue.reachedAt < sentAt+proofPeriod && o.now < sentAt+timing.LeafRotation
+}
+
+// isOverdue reports whether no probe has been answered in time.
+func (q *queueWatch) isOverdue(now time.Duration) bool { return q.dueAt != 0 && now >= q.dueAt }
+
+// watchQueue sends the probes that are due, and reports whether a queue stands on a link that is too slow for the mesh.
+func (o *Overlay) watchQueue(out *step.Effects) bool {
+	q := &o.queue
+	isHeard := q.heardAt == o.now
+	if q.lateSince == 0 && isHeard && q.isOverdue(o.now) {
+		q.lateSince, q.sent, q.gotten, q.probedAt = o.now, 0, 0, 0
+	}
+	if isDue := q.lateSince != 0 && isHeard || q.bytes >= watchedBytes; isDue && (q.probedAt == 0 || o.now >= q.probedAt+watchGap) {
+		o.probeForQueue(out)
+	}
+	if o.now >= q.countedAt+proofPeriod {
+		q.bytes, q.countedAt = 0, o.now
+	}
+	period := proofPeriod
+	if o.IsDraining() { // the backlog has been slow for as long already
+		period = watchGap
+	}
+	if q.lateSince == 0 || !isHeard || o.now < q.lateSince+period {
+		return false
+	}
+	isSlow := max(q.sent, q.gotten) < int(meshRate*(o.now-q.lateSince)/time.Second)
+	q.lateSince = 0
+	return isSlow
+}
+
+// probeForQueue probes the next neighbour. While the link may be slow, it probes every neighbour, bridge and pinned peer.
+func (o *Overlay) probeForQueue(out *step.Effects) {
+	o.queue.bytes, o.queue.countedAt, o.queue.probedAt = 0, o.now, o.now
+	for i := range o.links {
+		l := o.links[(o.ticks+i)%len(o.links)]
+		isUsed := len(l.active) > 0 || o.MayBeSlow() && (len(l.bridged) > 0 || o.Pinned(l))
+		if !isUsed || !l.answersProbes() {
+			continue
+		}
+		o.Probe(l, out)
+		o.awaitProbe(l)
+		if !o.MayBeSlow() {
+			return
+		}
+	}
+}

@@ -2,6 +2,10 @@ about: Pulls run concurrently from all neighbours that are not suspected.
 file: node/gossip/reconcile_schedule.go
 find: "s.turnHolder.suspect && !p.suspect"
 replace: "!p.suspect"
+also:
+  - file: node/gossip/reconcile_schedule.go
+    find: "return s.isLive(p) && !p.suspect"
+    replace: "return false"
 scenario: boasters
 nodes: 30
 caught_by: reconciliation

@@ -1,3 +1,4 @@
+# Release 4 repeats its requests at a fixed period, so a host often gives a second receipt. Later ones rarely do.
 about: Two receipts from one host count as two.
 file: node/replica/replica.go
 find: |-
@@ -11,5 +12,6 @@ replace: |-
 scenario: one-way-cut
 nodes: 8
 seeds: 12
+set: {kernel: 4}
 caught_by: durability
 silent: [policy, compute, convergence]

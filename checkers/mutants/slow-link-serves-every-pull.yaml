@@ -1,7 +1,7 @@
 about: A supplier sends whole packs to every neighbour that pulls, however slow its uplink is, and pulls follow a fixed timeout.
 file: node/gossip/reconcile_supply.go
-find: "if !s.hasOtherSource(p) {"
-replace: "if p.link != nil {"
+find: "isTurnedAway := s.g.overlay.IsStoring()"
+replace: "isTurnedAway := false"
 also:
   - file: node/gossip/reconcile_supply.go
     find: "x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now)"
@@ -10,13 +10,13 @@ also:
     find: "min(x.packLimit, path.FrameBytes(s.now))"
     replace: "x.packLimit"
   - file: node/gossip/reconcile_serve.go
-    find: "s.wasJustTurnedAway(p) || s.servesAnother(p)"
+    find: "s.turnsAway(p)"
     replace: "p.link == nil"
   - file: node/gossip/reconcile_schedule.go
-    find: "return pulls >= most"
-    replace: "return pulls < -most"
+    find: "return s.isLive(p) && !p.suspect"
+    replace: "return false"
   - file: node/gossip/reconcile_pull.go
-    find: "return min(x.wait.Deadline(), x.since+maxSyncDuration)"
+    find: "return min(x.wait.Deadline(), x.until)"
     replace: "return x.since + syncTimeout"
 scenario: scenarios/testdata/slow-links/catch-up.yaml
 caught_by: assertions

@@ -102,7 +102,22 @@
 - defence: So is one that fills it with operations that lack their parents.
   file: node/overlay/wasteful_peers.go
   untested: No built-in scenario floods a slow link. The plan hoarder-fills-a-slow-downlink does.
-  test: TestWastefulPeerIsBannedOnlyOnACongestedLink
+  test: TestWastefulPeerIsBannedOnlyAtALeaf
+
+- defence: A host with a standing queue on its slow link leaves the mesh.
+  file: node/overlay/queue_watch.go
+  mutants: [never-becomes-a-leaf]
+  test: TestLateAnswersOfAllPeersMakeALeaf
+
+- defence: A leaf rejoins the mesh, whatever its peers do.
+  file: node/overlay/leaf.go
+  mutants: [leaf-never-rejoins]
+  test: TestLatePeersCannotKeepALeaf
+
+- defence: Pushes keep to the window of their link.
+  file: node/gossip/outbox.go
+  mutants: [pushes-without-window]
+  test: TestPushesKeepToTheWindow
 
 - defence: During a call, files keep the queue of the link short.
   file: node/internal/flow/budget.go

@@ -15,10 +15,11 @@ const slowLinks needs.Feature = "slow links"
 const (
 	phonesGroup = "travellers"
 
-	slowestRate    spec.BitRate = 64e3
-	longestOutage               = 14 * time.Second // neighbours give a silent link up after about 10 s
-	maxBacklog                  = 500_000          // bytes
-	maxBacklogSize              = 8 << 10          // of one of its operations
+	slowestRate       spec.BitRate = 64e3
+	slowestPacketRate spec.BitRate = 128e3            // below it, the node promises no deadlines in the model of packets
+	longestOutage                  = 14 * time.Second // neighbours give a silent link up after about 10 s
+	maxBacklog                     = 500_000          // bytes
+	maxBacklogSize                 = 8 << 10          // of one of its operations
 )
 
 // addSlowLinks adds phones to a tenth of the runs. Old releases would flood their links, and so delay others.
@@ -46,6 +47,9 @@ func (x *draft) supplySlowLinks(s *spec.Scenario) {
 	}
 	phones := groupNamed(s, phonesGroup)
 	phones.Up, phones.Down = x.slowRate(), x.slowRate()
+	if x.Version >= 6 && s.Network.Transport == spec.WebRTC && min(phones.Up, phones.Down) >= slowestPacketRate {
+		s.Network.Granularity = spec.ByPackets
+	}
 	end := x.Time("end of the outage", s.Duration-3*time.Second, s.Duration)
 	outage := fault.When{Begin: end - x.Time("outage", 3*time.Second, longestOutage), End: end}
 	s.Faults = append(s.Faults, spec.Fault{Spec: &fault.OfflineSpec{Who: fault.Who{Groups: []string{phonesGroup}}, When: outage}})

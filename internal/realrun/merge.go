@@ -18,6 +18,7 @@ func (r *Run) matchPackets(b *Boot, l *link) {
 	var best *link
 	var bestMatch match
 	recorded := map[string]bool{}
+	mayBeCutOff := false // it may be a dial that the end of the peer's recording cuts off
 	for _, theirs := range peer.Boots {
 		for _, other := range theirs.links {
 			shared := slices.IndexFunc(other.offers, func(offer string) bool { return slices.Contains(l.offers, offer) })
@@ -26,6 +27,7 @@ func (r *Run) matchPackets(b *Boot, l *link) {
 			}
 			recorded[other.offers[shared]] = true
 			m := matchOf(l, other)
+			mayBeCutOff = mayBeCutOff || other.dialed && m.wrong == nil && m.unrecorded > 0
 			if best == nil || m.betterThan(bestMatch) {
 				best, bestMatch = other, m
 			} else if !bestMatch.betterThan(m) {
@@ -35,7 +37,7 @@ func (r *Run) matchPackets(b *Boot, l *link) {
 	}
 	unrecordedOffer := slices.ContainsFunc(l.offers, func(offer string) bool { return !recorded[offer] })
 	// A dialer's offer also fits the peer's later connections, so its own may be one that the peer's recording has lost.
-	certain := !unrecordedOffer && (!l.dialed || bestMatch.packets > 1)
+	certain := !unrecordedOffer && !mayBeCutOff && (!l.dialed || bestMatch.packets > 1)
 	if best == nil || bestMatch.wrong != nil && !certain {
 		peer.Gap = true
 		if len(peer.Boots) > 0 {

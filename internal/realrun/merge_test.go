@@ -78,6 +78,21 @@ func TestPacketsInOrder(t *testing.T) {
 	}
 }
 
+// Every connection begins with the same hello. So one whose dial is the last thing recorded must not be taken for an earlier one.
+func TestRecordingEndsDuringASecondDial(t *testing.T) {
+	for _, failed := range []bool{false, true} {
+		r := conversation(t, "ab", "ac", true)
+		r.driver = driverFindings{}
+		dialer, acceptor := r.Hosts[0].Boots[0], r.Hosts[1].Boots[0]
+		dialer.links = append(dialer.links, &link{peer: r.Hosts[1].Address, dialed: true, offers: []string{"second"}, ended: failed})
+		acceptor.links[0].offers = []string{"offer", "second"}
+		r.matchPackets(acceptor, acceptor.links[0])
+		if wrong := len(r.driver.wrongPackets) > 0; wrong != failed || r.Hosts[0].Gap == failed {
+			t.Errorf("the second dial failed: %v; a wrong packet: %v; a gap: %v", failed, wrong, r.Hosts[0].Gap)
+		}
+	}
+}
+
 func TestCommitsAndTimers(t *testing.T) {
 	for _, c := range []struct {
 		inputs []step.Input

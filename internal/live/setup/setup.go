@@ -71,6 +71,7 @@ type Setup struct {
 	Aggregates bool   `json:"aggregates,omitempty"` // it also runs the applications' services, such as the Hub's digests
 
 	Update *Update `json:"update,omitempty"` // the node runs within a launcher
+	Leaf   bool    `json:"leaf,omitempty"`   // the user keeps the node out of the mesh; see node.Config
 
 	// The jobs that the host can run. See node.Config.
 	Profile string                     `json:"profile,omitempty"`
@@ -104,7 +105,7 @@ func (s *Setup) Config() (node.Config, error) {
 	}
 	release := kernel.Release(wire.Newest)
 	cfg := node.Config{
-		Store: op.NewStore(storeBytes), Kernel: release, Self: s.Address,
+		Store: op.NewStore(storeBytes), Kernel: release, Self: s.Address, Leaf: s.Leaf,
 		Spaces: []node.Space{{Genesis: s.Genesis, Contacts: s.Beacons}},
 		Fanout: fanout, Period: release.Timing().GossipPeriod, Heads: heads, Receipts: receipts, Jobs: jobs,
 		Membership: overlay.Membership{Active: activeView, Passive: passiveView, Cycle: release.Timing().ShuffleCycle}, RollbackWindow: -1,

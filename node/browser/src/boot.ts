@@ -18,6 +18,7 @@ export interface BootOptions extends Pick<DriverOptions, "database" | "wrapper" 
   servers: Servers;
   seeds: Seeds;
   update?: Update;
+  leaf: boolean;
   record: boolean;
   onRecording: (on: boolean) => void;
   /** Gets the hash of the published release that is about to start, if the bundled one is not. */
@@ -33,7 +34,7 @@ export interface Boot {
 const formatPrefix = "format/";
 
 export async function boot(options: BootOptions): Promise<Boot> {
-  const { worker, admission, servers, seeds, update, record, onRecording } = options;
+  const { worker, admission, servers, seeds, update, leaf, record, onRecording } = options;
   const stopped = (why?: unknown) => {
     if (why !== undefined) console.warn("The recording has stopped:", why);
     onRecording(false);
@@ -42,7 +43,7 @@ export async function boot(options: BootOptions): Promise<Boot> {
   if (chosen !== undefined) options.onRelease(chosen);
   const runner = createRunner({ onResult: noteJob });
   let recorder: Recorder | undefined;
-  const setup = { ...admission, ...runner.abilities, files: servers.files, address_seed: toBase64(seeds.address), update };
+  const setup = { ...admission, ...runner.abilities, files: servers.files, address_seed: toBase64(seeds.address), update, leaf };
   const node = await worker.open(setup, record ? (bytes, problem) => recorder?.add(bytes, problem) : undefined);
   const release = () => {
     runner.close();

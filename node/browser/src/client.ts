@@ -58,6 +58,8 @@ export interface Status {
   pending: number;
   finality: Finality;
   recording: boolean;
+  /** Whether the setting keeps this boot's node out of the mesh. Without it, a node still leaves while its link is too slow. */
+  forcedLeaf: boolean;
   /** If the page has signed releases: the hashes of the one that runs and of the next boot's, and why a download was refused. */
   release?: { running: string; next: string; problem: string };
 }
@@ -88,6 +90,10 @@ export interface Client {
   watchStatus(show: (status: Status) => void): () => void;
   /** Makes the tab that owns the store give it up. */
   takeOver(): void;
+  /** Applies from the next boot. A leaf polls for news, and relays nothing. */
+  setForcedLeaf(on: boolean): Promise<void>;
+  /** Whether the next boot's node will be a leaf throughout. */
+  willForceLeaf(): Promise<boolean>;
   /** Applies from the next boot. A recording holds keys and plaintext. */
   setRecording(on: boolean): Promise<void>;
   /** Whether the next boot will be recorded. */

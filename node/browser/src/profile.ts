@@ -37,7 +37,12 @@ interface Entries {
   /** The offline key of the page's releases, as this profile first saw it. */
   releaseRoot: string;
   recording: boolean;
+  /** Whether the nodes stay out of the mesh even on a fast link. */
+  leaf: boolean;
 }
+
+/** The entries that are read and written as they are. */
+type Setting = "current" | "releaseRoot" | "recording" | "leaf";
 
 /** What version 1 had in place of the first four. */
 interface FirstEntries {
@@ -63,11 +68,11 @@ export class Profile {
     return new Profile(entries, new Wrapper(key));
   }
 
-  get<Name extends "current" | "releaseRoot" | "recording">(name: Name): Promise<Entries[Name] | undefined> {
+  get<Name extends Setting>(name: Name): Promise<Entries[Name] | undefined> {
     return this.entries.get(name);
   }
 
-  set<Name extends "current" | "releaseRoot" | "recording">(name: Name, value: Entries[Name]): Promise<void> {
+  set<Name extends Setting>(name: Name, value: Entries[Name]): Promise<void> {
     return this.entries.put({ [name]: value });
   }
 

@@ -30,7 +30,7 @@ export class Tab implements Client {
   private readonly requests: Requests;
   private readonly lock: StoreLock;
   private readonly watchers = new Set<(status: Status) => void>();
-  private status: Status = { phase: "starting", ...stopped };
+  private status: Status = { phase: "starting", forcedLeaf: false, ...stopped };
   private running?: Boot;
   private finality?: FinalityWatch; // of that boot
   private epoch = 0; // counts the stops, so that a boot notices one that came while it was starting
@@ -100,6 +100,14 @@ export class Tab implements Client {
     this.lock.takeOver();
   }
 
+  setForcedLeaf(on: boolean): Promise<void> {
+    return this.account.profile.set("leaf", on);
+  }
+
+  async willForceLeaf(): Promise<boolean> {
+    return (await this.account.profile.get("leaf")) ?? false;
+  }
+
   setRecording(on: boolean): Promise<void> {
     return this.account.profile.set("recording", on);
   }
@@ -118,16 +126,18 @@ export class Tab implements Client {
 
   private async start(epoch: number): Promise<void> {
     const record = await this.willRecord();
+    const leaf = await this.willForceLeaf();
     if (!(await this.account.profile.space(this.spaceID))) return location.reload(); // it was removed from the profile
     if (epoch !== this.epoch) return;
     const update = (change: Partial<Status>) => epoch === this.epoch && this.update(change);
-    update({ phase: "starting" });
+    update({ phase: "starting", forcedLeaf: leaf });
     const { account, admission, servers, seeds } = this;
     const booted = await boot({
       worker: account.worker,
       admission,
       servers,
       seeds,
+      leaf,
       record,
       update: await this.releases.update(),
       database: this.store,

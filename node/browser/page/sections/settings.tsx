@@ -1,5 +1,6 @@
 import { hex } from "../bytes.ts";
 import { ExportSpace } from "../export/space.tsx";
+import { SlowConnection } from "../settings/connection.tsx";
 import { Devices } from "../settings/devices.tsx";
 import { Lending } from "../settings/lending.tsx";
 import { Models } from "../settings/models.tsx";
@@ -37,6 +38,10 @@ export function Settings() {
       <section class="panel">
         <h2>Export</h2>
         <ExportSpace />
+      </section>
+      <section class="panel">
+        <h2>Connection</h2>
+        <SlowConnection client={client} />
       </section>
       <section class="panel">
         <h2>Models</h2>

@@ -18,6 +18,7 @@ type meter struct {
 	messages []*chatMessage
 	notes    []timedNote
 	sends    []timedSend
+	lastBoot timedBoot
 }
 
 type chatMessage struct {
@@ -35,6 +36,11 @@ type timedNote struct {
 	op   [32]byte
 }
 
+type timedBoot struct {
+	host int
+	at   time.Duration
+}
+
 type timedSend struct {
 	at    time.Duration
 	class string
@@ -42,6 +48,9 @@ type timedSend struct {
 }
 
 func (m *meter) input(host int, now step.Now, in step.Input) {
+	if _, boots := in.(*step.Boot); boots && now.Wall > m.lastBoot.at {
+		m.lastBoot = timedBoot{host, now.Wall}
+	}
 	var fields struct{ Do, Text string }
 	if r, ok := in.(*step.Request); ok && cbor.Unmarshal(r.Body, &fields) == nil && fields.Do == "send_message" {
 		m.messages = append(m.messages, &chatMessage{host: host, request: r.ID, at: now.Wall, text: fields.Text})

@@ -19,6 +19,7 @@ type life struct {
 	recovered []byte     // the ids of the operations that the node had before its first request or connection
 	saved     [][32]byte // the operations that it wrote and reported as saved
 	durable   int        // how many writes it reported as durable
+	isLeaf    bool       // at its end
 }
 
 // replayAll replays the recordings of saveRecordings natively. Each must reproduce its digests and a durable write, and must
@@ -79,6 +80,8 @@ func replayLife(t *testing.T, file string) (l life) {
 		for _, e := range effects {
 			if note, ok := e.(*step.Note); ok && note.Kind == step.NoteSaved {
 				l.saved = append(l.saved, note.Op)
+			} else if ok && note.Kind == step.NoteLeaf {
+				l.isLeaf = note.N == 1
 			} else if reply, ok := e.(*step.Reply); ok && reply.Status == step.Durable {
 				l.durable++
 			}

@@ -27,6 +27,7 @@ const (
 	messageInterval  = 100 * time.Millisecond
 	settleTime       = 2 * time.Second // after the last request, in which bytes still count
 	byteTolerance    = 0.25
+	firstRequest     = 30 * time.Second // in a simulation
 )
 
 // BenchmarkFiveTabs has five tabs and a beacon converge on 1,000 operations. It then gives the simulator the same requests at
@@ -84,12 +85,18 @@ func meterRecordings(t testing.TB, folder string) *meter {
 // liveScenario returns a space as lgos-sim live has it: tabs whose invitation names only the beacon, the beacon, and a
 // signaling service. All else is the simulator's default.
 func liveScenario(t testing.TB, latency, duration time.Duration) scenarios.Scenario {
+	return liveScenarioWith(t, fmt.Sprint("latency: ", latency), "", duration)
+}
+
+// liveScenarioWith is liveScenario with the keys of the network and further keys of the last tab, in YAML.
+func liveScenarioWith(t testing.TB, network, lastTab string, duration time.Duration) scenarios.Scenario {
 	var text strings.Builder
-	fmt.Fprintf(&text, "name: live\nduration: %v\nspaces: [live]\nnetwork: {latency: %v}\nnode: {contacts: beacon}\n", duration, latency)
+	fmt.Fprintf(&text, "name: live\nduration: %v\nspaces: [live]\nnetwork: {%s}\nnode: {contacts: beacon}\n", duration, network)
 	text.WriteString("placements: [{space: live, kind: personal, on: [beacon]}]\ngroups:\n  - {name: tab0, count: 1, role: owner}\n")
-	for i := 1; i < comparedTabs; i++ {
+	for i := 1; i < comparedTabs-1; i++ {
 		fmt.Fprintf(&text, "  - {name: tab%d, count: 1, role: member}\n", i)
 	}
+	fmt.Fprintf(&text, "  - {name: tab%d, count: 1, role: member, %s}\n", comparedTabs-1, lastTab)
 	text.WriteString("  - {name: beacon, count: 1, beacon: true}\n  - {name: service, count: 1, signaling: true}\nsteps:\n")
 	text.WriteString("  - {at: 10s, by: tab0, do: create_channel, with: {name: general}, as: general}\n")
 	s, err := scenarios.Parse("live.yaml", []byte(text.String()))
@@ -101,16 +108,21 @@ func liveScenario(t testing.TB, latency, duration time.Duration) scenarios.Scena
 
 // simulate repeats the requests that a meter has seen, once the simulated tabs have found each other.
 func simulate(t testing.TB, recorded *meter, latency time.Duration) *meter {
-	const start = 30 * time.Second
 	first, last := recorded.span()
-	s := liveScenario(t, latency, start+last-first+2*settleTime)
+	return repeatRequests(t, liveScenario(t, latency, firstRequest+last-first+2*settleTime), recorded, 1)
+}
+
+// repeatRequests runs a scenario with the requests that a meter has seen, from firstRequest on.
+func repeatRequests(t testing.TB, s scenarios.Scenario, recorded *meter, seed uint64) *meter {
+	first, _ := recorded.span()
+	s.Steps = slices.Clone(s.Steps)
 	for _, m := range recorded.messages {
 		with := map[string]any{"channel": "$general", "text": m.text}
-		s.Steps = append(s.Steps, scenarios.Step{At: start + m.at - first, By: fmt.Sprint("tab", m.host), Do: "send_message", With: with})
+		s.Steps = append(s.Steps, scenarios.Step{At: firstRequest + m.at - first, By: fmt.Sprint("tab", m.host), Do: "send_message", With: with})
 	}
 	slices.SortStableFunc(s.Steps, func(a, b scenarios.Step) int { return cmp.Compare(a.At, b.At) })
 	simulated := observer{new(meter), map[sim.HostID]bool{}}
-	o, err := scenarios.Run(s, scenarios.Settings{Seed: 1, Observe: simulated, Seat: simulated.seat})
+	o, err := scenarios.Run(s, scenarios.Settings{Seed: seed, Observe: simulated, Seat: simulated.seat})
 	if err != nil {
 		t.Fatal(err)
 	}

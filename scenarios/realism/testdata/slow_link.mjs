@@ -6,33 +6,11 @@ import {readFileSync, writeSync} from 'node:fs';
 import {createServer} from 'node:http';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {Profile, test} from '../../../internal/live/browsertest/testdata/harness.mjs';
+import {Link} from '../../../internal/live/browsertest/testdata/shaping.mjs';
 
 const loopback = '127.0.0.1';
-const latencyMs = 50;
-const headerBytes = 48;
-const packetOverhead = 22 + 28; // DTLS 1.3 and SCTP, with one chunk
 const settleMs = 10000; // from the first dial until the load begins
 const longestMs = 150000;
-
-/** One direction of the link. It is unlimited until `load` is set, and drops what does not fit its queue. */
-class Link {
-  free = 0;
-  dataBytes = 0;
-  load = null;
-
-  pass(packet, deliver) {
-    const now = performance.now();
-    let left = now;
-    if (this.load) {
-      const bytesPerMs = this.load.kbits / 8;
-      const bytes = packet.length + headerBytes;
-      if (packet.length > 200) this.dataBytes += packet.length - packetOverhead; // shorter ones are checks and acknowledgements
-      if ((this.free - now) * bytesPerMs + bytes > this.load.queue) return;
-      left = this.free = Math.max(now, this.free) + bytes / bytesPerMs;
-    }
-    setTimeout(deliver, left - now + latencyMs).unref();
-  }
-}
 
 /** Joins two UDP ports by the links. `ports[i]` of the result stands in for `ends[i]`. */
 async function startProxy(ends, links) {

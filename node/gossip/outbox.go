@@ -125,7 +125,7 @@ func (b *Broadcast) send() {
 // holdsBack reports whether a peer's copies must wait for the window of its link, or for small ones there in any space. Without
 // the window, the neighbours of a slow peer would fill its downlink for minutes before it could leave the mesh.
 func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
-	if priority != priorityRights && p.Link.Upload().PushRoom(b.now) <= 0 {
+	if priority != priorityRights && p.Link.Upload().RoomForPushes(b.now) <= 0 {
 		b.overlay.Probe(p.Link, b.out) // the requests under way may never be answered
 		return true
 	}
@@ -139,7 +139,7 @@ func (b *Broadcast) push(p *Peer, k int) {
 	f.Space, f.Ops = p.topic.Space, f.Ops[:0]
 	most := pushBytes
 	if k != priorityRights {
-		most = min(most, p.Link.Upload().PushRoom(b.now))
+		most = min(most, p.Link.Upload().RoomForPushes(b.now))
 	}
 	for _, x := range p.queues[k] {
 		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > most {

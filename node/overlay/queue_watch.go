@@ -17,13 +17,12 @@ import (
 //   - A short time proves nothing, since all connections pause after an outage until they retransmit.
 
 const (
-	watchedBytes = 16 << 10        // with headers; a link that carries less within proofPeriod has room, and is not probed
-	watchGap     = time.Second     // the least time between two probes on a link
-	proofPeriod  = 4 * time.Second // outlasts a browser's longest retransmission timeout
+	watchGap    = time.Second     // the least time between two probes on a link
+	proofPeriod = 4 * time.Second // outlasts a browser's longest retransmission timeout
 
 	// The delay that a queue must add. The windows of files keep a queue of one second, which alone is no reason to leave.
-	longQueue    = 2 * time.Second
-	backlogQueue = 400 * time.Millisecond // while a backlog of operations shares the link with the mesh's upkeep
+	// While a backlog of operations shares the link with the mesh's upkeep, flow.PromptDelay is enough.
+	longQueue = 2 * time.Second
 
 	// A link can be full before the first probe is answered, and then even the fastest answer has waited. So no more than
 	// this is taken for a peer's distance.
@@ -34,7 +33,7 @@ const (
 
 // queueWatch is the state with which a node looks for a standing queue on its own link.
 type queueWatch struct {
-	bytes     int // sent and received since countedAt
+	bytes     int // sent and received since countedAt; a link that carries little has room, and is not probed
 	countedAt time.Duration
 	probedAt  time.Duration // of the last probe
 	dueAt     time.Duration // of the first probe since the last prompt answer; 0 if there is none
@@ -71,9 +70,9 @@ func (o *Overlay) promptDelay(l *Link) time.Duration {
 	distance := min(l.roundTrip(), longestPath)
 	switch {
 	case o.hasBacklog() && o.queue.lateSince != 0: // the windows of a full link let its queue come and go
-		return distance + backlogQueue/2
+		return distance + flow.PromptDelay/2
 	case o.hasBacklog():
-		return distance + backlogQueue
+		return distance + flow.PromptDelay
 	}
 	return distance + longQueue
 }
@@ -109,7 +108,7 @@ func (o *Overlay) watchQueue(out *step.Effects) bool {
 	if q.lateSince == 0 && isHeard && q.isOverdue(o.now) {
 		q.lateSince, q.sent, q.gotten, q.probedAt = o.now, 0, 0, 0
 	}
-	if isDue := q.lateSince != 0 && isHeard || q.bytes >= watchedBytes; isDue && (q.probedAt == 0 || o.now >= q.probedAt+watchGap) {
+	if isDue := q.lateSince != 0 && isHeard || q.bytes >= flow.SlowWindow; isDue && (q.probedAt == 0 || o.now >= q.probedAt+watchGap) {
 		o.probeForQueue(out)
 	}
 	if o.now >= q.countedAt+proofPeriod {

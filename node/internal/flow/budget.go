@@ -116,7 +116,7 @@ func (p *Path) HasRoomForChunk(now time.Duration) bool {
 // HasRoomForCaret reports whether a caret would pass the path without waiting. The caller must send a probe behind each, unless one
 // is under way.
 func (p *Path) HasRoomForCaret(now time.Duration) bool {
-	return p.answersWithin(cmp.Or(p.leastDelay, promptDelay), caretQueue, now)
+	return p.answersWithin(cmp.Or(p.leastDelay, PromptDelay), caretQueue, now)
 }
 
 // HasRoomForWalk reports whether a periodic random walk from the path's peer may go on, and whether the caller must send a probe.
@@ -125,7 +125,7 @@ func (p *Path) HasRoomForCaret(now time.Duration) bool {
 // The path's fastest answer counts only up to queueTarget too. The handshakes of many spaces fill a slow link from its first second,
 // so that answer may itself have waited for seconds.
 func (p *Path) HasRoomForWalk(now time.Duration) (hasRoom, needsProbe bool) {
-	least := min(cmp.Or(p.leastDelay, promptDelay), queueTarget)
+	least := min(cmp.Or(p.leastDelay, PromptDelay), queueTarget)
 	return p.answersWithin(least, queueTarget, now), now >= p.budget.probedAt+timing.ProbeTimeout
 }
 

@@ -33,7 +33,7 @@ func (b *burst) measure(r *Request, now time.Duration) int64 {
 // that takes seconds may have met one, even if it is the path's fastest.
 func (p *Path) fitWindowToBurst(r *Request, delay, least, now time.Duration) {
 	rate := p.burst.measure(r, now)
-	isUnqueued := delay < min(least+promptDelay, queueTarget) && !p.access.IsSlow(now)
+	isUnqueued := delay < min(least+PromptDelay, queueTarget) && !p.access.IsSlow(now)
 	if least < longRoundTrip || !isUnqueued {
 		return
 	}

@@ -36,11 +36,11 @@ type answer struct {
 }
 
 // isLate reports whether an answer has taken longer than jitter explains. Jitter grows with the distance.
-func (x answer) isLate() bool { return x.excess >= max(promptDelay, x.delay-x.excess) }
+func (x answer) isLate() bool { return x.excess >= max(PromptDelay, x.delay-x.excess) }
 
 // isExplainedBy reports whether the bytes before a request could have caused its answer's delay, on the slowest link.
 func (x answer) isExplainedBy(r *Request) bool {
-	return x.excess <= promptDelay+transferTime(r.bytesAhead(), MinRate)
+	return x.excess <= PromptDelay+transferTime(r.bytesAhead(), MinRate)
 }
 
 // IsSlow reports whether the answers of several peers keep waiting in a queue.
@@ -58,12 +58,12 @@ func (a *Access) observeQueue(r *Request, x answer) {
 	a.noteCarried(r.pathRate(x.at), x.at)
 	overtakesMuch := r.ahead >= bulkBytes && r.sharedEnd-int64(r.ahead)-a.passed >= bulkBytes
 	switch {
-	case x.delay < promptDelay:
+	case x.delay < PromptDelay:
 		a.promptSince = max(a.promptSince, r.sentAt)
 		a.forgetQueue()
-	case overtakesMuch && x.excess < promptDelay && x.delay < 2*promptDelay: // the queue is on the paths that it has overtaken
+	case overtakesMuch && x.excess < PromptDelay && x.delay < 2*PromptDelay: // the queue is on the paths that it has overtaken
 		a.forgetQueue()
-	case !x.isFirst && x.excess < promptDelay/4 && !a.IsSlow(x.at): // a distant peer is never prompt
+	case !x.isFirst && x.excess < PromptDelay/4 && !a.IsSlow(x.at): // a distant peer is never prompt
 		a.forgetQueue()
 	case x.isLate() && a.couldQueue(r.bytesAhead(), x.at):
 		a.onQueued(r, x)
@@ -72,7 +72,7 @@ func (a *Access) observeQueue(r *Request, x answer) {
 
 // couldQueue reports whether some bytes are enough to hold up the link. If they are not, a late answer has waited elsewhere.
 func (c *congestion) couldQueue(bytes int, now time.Duration) bool {
-	if now < c.carriedAt+carriedMemory && transferTime(bytes, c.carried) < promptDelay/2 {
+	if now < c.carriedAt+carriedMemory && transferTime(bytes, c.carried) < PromptDelay/2 {
 		return false
 	}
 	return bytes >= bulkBytes

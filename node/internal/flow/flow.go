@@ -26,7 +26,7 @@ import (
 const MinRate = 4000
 
 const (
-	promptDelay = 400 * time.Millisecond // an answer that takes less, or so much more than the fastest, has met no queue
+	PromptDelay = 400 * time.Millisecond // an answer that takes less, or so much more than the fastest, has met no queue
 	rateMemory  = 30 * time.Second       // for how long a measurement is believed
 
 	smallBytes = 1 << 10 // the delay of no more than this is the network's latency

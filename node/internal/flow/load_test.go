@@ -12,9 +12,9 @@ func TestPushRoomFillsALinkWithAShortQueue(t *testing.T) {
 		l := &line{rate: rate, roundTrip: 200 * time.Millisecond, now: time.Second}
 		p, frames, queue := l.paths(1)[0], 0, time.Duration(0)
 		for l.now < time.Minute {
-			for ; p.PushRoom(l.now) > 0; frames++ {
+			for ; p.RoomForPushes(l.now) > 0; frames++ {
 				l.free = max(l.free, l.now) + transferTime(frame, l.rate)
-				if p.Push(frame, l.now) || p.PushRoom(l.now) <= 0 {
+				if p.Push(frame, l.now) || p.RoomForPushes(l.now) <= 0 {
 					l.send(p, 0)
 				}
 			}

@@ -101,7 +101,7 @@ func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 //
 // The queue that a request has met is its delay less the fastest answer. That answer must itself have met none. Otherwise a path
 // that opens on a full link takes the queue for distance and adds queueTarget to it, and so does each path after it. Where that may
-// have happened, the fastest answer counts only up to promptDelay, or up to the round trip that the node's own link has shown.
+// have happened, the fastest answer counts only up to PromptDelay, or up to the round trip that the node's own link has shown.
 func (p *Path) Answer(key Key, now time.Duration) bool {
 	i := slices.IndexFunc(p.pending, func(r Request) bool { return r.key == key })
 	if i < 0 {
@@ -125,7 +125,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
 	least := p.leastDelay
 	if p.access.IsSlow(now) || !p.knowsLeast { // a new path has never seen the link without its queue
-		least = min(least, max(promptDelay, p.access.leastDelay()))
+		least = min(least, max(PromptDelay, p.access.leastDelay()))
 	}
 	p.fitWindow(r.ahead, delay, least)
 	if key.Kind == Pack {
@@ -148,7 +148,7 @@ func (p *Path) rampTime(r *Request) time.Duration {
 	if r.key.Kind != Probe || r.ahead < 2*usualWindow {
 		return 0
 	}
-	return min(p.leastDelay, promptDelay) * time.Duration(min(r.ahead/usualWindow, mostTrips))
+	return min(p.leastDelay, PromptDelay) * time.Duration(min(r.ahead/usualWindow, mostTrips))
 }
 
 // fitWindow sets the window to the bytes that would wait for queueTarget, given that some have taken a delay.
@@ -159,7 +159,7 @@ func (p *Path) fitWindow(ahead int, delay, least time.Duration) {
 	switch {
 	// Without a queue, the delay is mostly latency and ahead/delay is only a lower bound of the rate. The window must not shrink,
 	// or a sender with little to send would lose it. It allows twice what has passed, so that a long path finds its rate too.
-	case delay-least < promptDelay:
+	case delay-least < PromptDelay:
 		p.window = min(max(p.window, int(fitting), 2*ahead), maxWindow)
 	// With a queue, ahead/delay is the path's share of the link, and the window follows at once: gradual steps would each take a
 	// round trip of seconds. A small request is no measure. It has waited for other paths or a retransmission, and would close the window.

@@ -13,7 +13,7 @@ import (
 
 const (
 	leastSharedWindow = 8 << 10
-	slowWindow        = 16 << 10 // for a link that may be the slowest, which needs two seconds for it
+	SlowWindow        = 16 << 10 // for a link that may be the slowest, which needs two seconds for it
 )
 
 // sharedWindow counts all bytes that the node has sent, whether a peer answers them or not. The link carries them in order, so an
@@ -44,19 +44,19 @@ func (w *sharedWindow) limit() int {
 	return w.size
 }
 
-// proven returns the size of the window if the link has shown a rate for it, and otherwise slowWindow.
+// proven returns the size of the window if the link has shown a rate for it, and otherwise SlowWindow.
 func (w *sharedWindow) proven() int {
 	if w.size > initialWindow {
 		return w.size
 	}
-	return slowWindow
+	return SlowWindow
 }
 
 // HasRoomForBacklog reports whether another write of a backlog may be sent on any path. On a link that may be slow the window is
 // fixed, and small enough that the node's requests for operations do not wait behind it for long.
 func (a *Access) HasRoomForBacklog(mayBeSlow bool, now time.Duration) bool {
 	if mayBeSlow {
-		return a.awaited(timing.LongestSilence, now) < slowWindow
+		return a.awaited(timing.LongestSilence, now) < SlowWindow
 	}
 	return a.awaited(timing.Retry, now) < a.window.proven() && !a.IsBlocked(now)
 }
@@ -66,7 +66,7 @@ func (a *Access) HasRoomForBacklog(mayBeSlow bool, now time.Duration) bool {
 func (a *Access) IsBlocked(now time.Duration) bool {
 	w := &a.window
 	isFull := w.sent-w.confirmed >= int64(w.proven())
-	return isFull && w.requestedAt != 0 && now >= w.requestedAt+w.least+promptDelay
+	return isFull && w.requestedAt != 0 && now >= w.requestedAt+w.least+PromptDelay
 }
 
 // add takes sent bytes. It forgets the earlier ones if even the slowest link has carried them by now, and an old reason to shrink.

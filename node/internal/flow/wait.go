@@ -47,9 +47,8 @@ func (r *Request) IsOverdue(base, now time.Duration) bool {
 	if !r.IsOpen() {
 		return true
 	}
-	const largestAhead = 16 << 10 // the frame that is due may be another request's
 	a := r.path.access
-	timeout := a.timeout(base, max(r.bytes, min(r.sharedAhead, largestAhead)), now)
+	timeout := a.timeout(base, max(r.bytes, min(r.sharedAhead, SlowWindow)), now) // the frame that is due may be another request's
 	progressAt := r.sentAt
 	if r.path.passed < r.end {
 		progressAt = max(progressAt, r.path.passedAt)

@@ -4,8 +4,8 @@ find: "s.turnHolder.suspect && !p.suspect"
 replace: "!p.suspect"
 also:
   - file: node/gossip/reconcile_schedule.go
-    find: "return s.isLive(p) && !p.suspect"
-    replace: "return false"
+    find: "len(s.claimants) > 0 && slices.ContainsFunc(s.partners, s.isAwaited)"
+    replace: "len(s.claimants) < 0"
 scenario: boasters
 nodes: 30
 caught_by: reconciliation

@@ -13,8 +13,11 @@ also:
     find: "r.overlay.IsLeaf() && len(r.own) > typedWrites"
     replace: "len(r.own) < 0"
   - file: node/replica/receipt_backlog.go
-    find: "if r.overlay.IsLeaf() && !r.overlay.Uplink().HasRoomAtLeaf(now) {"
-    replace: "if l.Version == 0 {"
+    find: "if !isTyped && !r.hasSharedRoom(now) {"
+    replace: "if !isTyped && l.Version == 0 {"
+  - file: node/replica/receipt_backlog.go
+    find: "case !s.IsCarried() && r.overlay.MayBeSlow():"
+    replace: "case now < 0:"
 scenario: scenarios/testdata/slow-links/backlog-to-neighbours.yaml
 caught_by: assertions
 says: bytes sent

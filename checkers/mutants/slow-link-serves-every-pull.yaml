@@ -13,8 +13,8 @@ also:
     find: "s.turnsAway(p)"
     replace: "p.link == nil"
   - file: node/gossip/reconcile_schedule.go
-    find: "return s.isLive(p) && !p.suspect"
-    replace: "return false"
+    find: "len(s.claimants) > 0 && slices.ContainsFunc(s.partners, s.isAwaited)"
+    replace: "len(s.claimants) < 0"
   - file: node/gossip/reconcile_pull.go
     find: "return min(x.wait.Deadline(), x.until)"
     replace: "return x.since + syncTimeout"

@@ -72,8 +72,8 @@ func (o *Overlay) rejoinIfCaughtUp(out *step.Effects) {
 func (o *Overlay) becomeLeaf(out *step.Effects) {
 	if isRelapse := o.leftAt != 0 && o.now < o.leftAt+timing.LeafRotation; isRelapse { // the mesh's usual traffic may be too much
 		o.linger = min(2*o.linger, timing.LeafStay)
-	} else {
-		o.linger = timing.LeafLinger
+	} else { // leaving and rejoining cost a dozen frames in each space
+		o.linger = time.Duration(len(o.views)) * timing.LeafLinger
 	}
 	o.isLeaf, o.leafSince, o.queuedAt, o.queue = true, o.now, o.now, queueWatch{}
 	out.Note(step.NoteLeaf).N = 1

@@ -94,7 +94,8 @@ func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration
 
 // hasRoom reports whether a link's window allows a request. A new write needs no room on a link that has always kept up.
 func (r *Replica) hasRoom(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
-	if !r.hasSharedRoom(now) {
+	isTyped := p.urgency == fresh && !p.isHeld && !r.overlay.MayBeSlow() && !r.overlay.Uplink().IsBlocked(now) // a burst on a link that keeps up
+	if !isTyped && !r.hasSharedRoom(now) {
 		return p.urgency == urgent
 	}
 	if !isPaced(l, p.space) || r.overlay.IsLeaf() || l.Upload().HasRoom(now) { // a leaf's own pulls would shrink the link's window

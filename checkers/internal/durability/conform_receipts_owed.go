@@ -94,6 +94,9 @@ func (d *Checker) noteRequests(e *sim.Event) []*trackedOp {
 	if !receipt {
 		return nil
 	}
+	if !d.History.Truth.Host(e.Key.Src).Honest {
+		d.askedByByzantine.Add(int(e.Host))
+	}
 	var requested []*trackedOp // the loop moves it to the heap, so it is declared after the returns that most packets take
 	for raw := range ops {
 		p := d.opInValue(raw)

@@ -57,6 +57,8 @@ type Checker struct {
 	restored       int            // samples at which a dead beacon had to have been replaced
 
 	byzantine bool // some node is not honest; set for the verdict
+
+	askedByByzantine container.Bitset // the hosts that a Byzantine one has asked for a receipt
 }
 
 // New returns the durability checker of a run.

@@ -41,7 +41,11 @@ func (p *Path) RoomForPushes(now time.Duration) int {
 	if p.access.IsBlocked(now) {
 		return 0
 	}
-	return max(p.window, leastSharedWindow) - p.inFlight() - p.pushed.recent(now)
+	least := SlowWindow
+	if len(p.pending) > 0 && now >= p.pending[0].sentAt+p.leastDelay+PromptDelay || p.hasQueued { // the peer may be slow, or gone
+		least = leastSharedWindow
+	}
+	return max(p.window, least) - p.inFlight() - p.pushed.recent(now)
 }
 
 // Push registers bytes that the peer does not answer. The next request covers them. It reports whether they are so many that the

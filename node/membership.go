@@ -92,26 +92,3 @@ func (n *Node) onNeighbourChanged(l *overlay.Link, space op.SpaceID, up bool) {
 func (n *Node) onLinkClosed(down *step.ConnDown) {
 	n.replica.ConnDown(down)
 }
-
-// dropsWalk reports whether a frame is a periodic random walk for which its link has no room. The next cycle repeats the walk.
-// Those of one space fit on the slowest link, but those of twenty fill it.
-func (n *Node) dropsWalk(l *overlay.Link, f wire.Frame) bool {
-	if len(l.Shared) <= 1 || !isPeriodicWalk(f) {
-		return false
-	}
-	hasRoom, needsProbe := l.Upload().HasRoomForWalk(n.now.Mono)
-	if needsProbe {
-		n.overlay.Probe(l, n.out)
-	}
-	return !hasRoom
-}
-
-func isPeriodicWalk(f wire.Frame) bool {
-	switch f := f.(type) {
-	case *wire.Shuffle:
-		return !f.Reply
-	case *wire.ForwardJoin:
-		return f.Vacancy
-	}
-	return false
-}

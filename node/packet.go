@@ -43,7 +43,7 @@ func (n *Node) onFrame(l *overlay.Link, channel step.Channel, frame []byte) {
 		n.onHello(l, h)
 		return
 	}
-	if n.dropsWalk(l, f) || n.overlay.Take(l, f, n.out) {
+	if n.overlay.Take(l, f, n.out) {
 		return
 	}
 	switch f := f.(type) {

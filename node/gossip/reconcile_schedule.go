@@ -107,7 +107,9 @@ func (s *spaceSync) countMissing(ids wire.IDs) (absent, expected int) {
 // leaf, or if either end has just pulled a lot. Writes from behind a partition thus cross the overlay at 1.5 round trips per link.
 func (s *spaceSync) isDue(c *claim) bool {
 	pulled, awaited := s.countMissing(c.Pulled)
-	if s.now < s.urgentUntil || s.g.overlay.IsLeaf() || pulled > awaited && (s.now >= c.due || c.Count >= uint32(s.log.Count()+pushOps)) {
+	isFarAhead := c.Count >= uint32(s.log.Count()+pushOps)
+	passesOnPull := pulled > awaited && (s.now >= c.due || isFarAhead)
+	if s.now < s.urgentUntil || s.g.overlay.IsLeaf() || passesOnPull {
 		return true
 	}
 	if s.namesForgotten(&c.Frontier) {

@@ -38,6 +38,8 @@ type queueWatch struct {
 	probedAt  time.Duration // of the last probe
 	dueAt     time.Duration // of the first probe since the last prompt answer; 0 if there is none
 	heardAt   time.Duration // of the last packet on a reliable channel
+	largest   int           // the bytes of the largest recent one
+	largestAt time.Duration
 	reachedAt time.Duration // when the latest probe that has been answered was sent
 	promptAt  time.Duration // of the last answer that met no queue
 
@@ -45,10 +47,14 @@ type queueWatch struct {
 	sent, gotten int           // bytes since then
 }
 
-// NoteReliable must be called for every packet of a reliable channel. A packet's own length may explain the silence before it.
+// NoteReliable must be called for every packet of a reliable channel. The length of a recent packet may explain the silence before
+// it: the link also carries large packets that the node never sees, because it has closed their connection, or that wait for a lost one.
 func (o *Overlay) NoteReliable(bytes int) {
 	q := &o.queue
-	if !o.isLeaf && o.now > q.heardAt+proofPeriod+flow.SlowestTransfer(bytes) {
+	if bytes >= q.largest || o.now >= q.largestAt+timing.LongestWait {
+		q.largest, q.largestAt = bytes, o.now
+	}
+	if !o.isLeaf && o.now > q.heardAt+proofPeriod+flow.SlowestTransfer(q.largest) {
 		q.dueAt, q.lateSince = 0, 0
 	}
 	q.heardAt = o.now
@@ -108,7 +114,9 @@ func (o *Overlay) watchQueue(out *step.Effects) bool {
 	if q.lateSince == 0 && isHeard && q.isOverdue(o.now) {
 		q.lateSince, q.sent, q.gotten, q.probedAt = o.now, 0, 0, 0
 	}
-	if isDue := q.lateSince != 0 && isHeard || q.bytes >= flow.SlowWindow; isDue && (q.probedAt == 0 || o.now >= q.probedAt+watchGap) {
+	needsProbe := q.lateSince != 0 && isHeard || q.bytes >= flow.SlowWindow
+	mayProbe := q.probedAt == 0 || o.now >= q.probedAt+watchGap
+	if needsProbe && mayProbe {
 		o.probeForQueue(out)
 	}
 	if o.now >= q.countedAt+proofPeriod {

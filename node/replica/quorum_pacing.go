@@ -122,7 +122,7 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseQuorum(r.space, now, out)
 	lead := q.leadOf(r.space, chosen)
-	isBehind := q.host.isLeaf() && q.followsAnother(r)
+	isBehind := q.host.isSlow() && q.followsAnother(r)
 	asksAll := r.hasSetback(q.patience(), now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {

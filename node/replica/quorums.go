@@ -45,6 +45,7 @@ type Links interface {
 // Leaf is the part of the overlay that takes a node with a slow link out of the mesh.
 type Leaf interface {
 	IsLeaf() bool
+	IsDraining() bool
 	NoteBacklog()
 	NoteUnstored()
 	NoteStored()
@@ -76,6 +77,9 @@ type Host struct {
 }
 
 func (h *Host) isLeaf() bool { return h.Leaf != nil && h.Leaf.IsLeaf() }
+
+// isSlow reports whether the node cannot afford a needless copy of a write.
+func (h *Host) isSlow() bool { return h.isLeaf() || h.Leaf != nil && h.Leaf.IsDraining() }
 
 // signedByOwner reports whether an entry may change a placement.
 func (h *Host) signedByOwner(l *journal.Log, e *journal.Entry) bool {

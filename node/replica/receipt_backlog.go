@@ -121,7 +121,10 @@ func (r *Replica) wanted() int {
 // holdIfBlocked queues a write that awaits too few neighbours, if a window may be the reason.
 func (r *Replica) holdIfBlocked(p *pendingWrite, now time.Duration) {
 	lacksRoom := func(l *overlay.Link) bool { return isPaced(l, p.space) && !l.Upload().HasRoom(now) }
-	if !p.isHeld && r.countMissing(p, now) > 0 && (len(r.held) > 0 || !r.hasSharedRoom(now) || slices.ContainsFunc(r.overlay.Links(), lacksRoom)) {
+	if p.isHeld || r.countMissing(p, now) <= 0 {
+		return
+	}
+	if len(r.held) > 0 || !r.hasSharedRoom(now) || slices.ContainsFunc(r.overlay.Links(), lacksRoom) {
 		r.hold(p)
 	}
 }

@@ -129,10 +129,6 @@
   mutants: [link-budget-polls-in-every-space]
   test: TestPollsTakeTurns
 
-- defence: The periodic walks of several spaces end at a long queue.
-  file: node/membership.go
-  mutants: [link-budget-walks-in-every-space]
-
 - defence: A caret that would wait is dropped.
   file: node/internal/flow/budget.go
   mutants: [link-budget-carets-wait]

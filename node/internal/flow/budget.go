@@ -15,8 +15,7 @@ import (
 //
 //  1. Voice never waits.
 //  2. Rights and operations keep to the windows of their paths.
-//  3. Polls without news get a fixed share, however many spaces a connection has: IsPollDue. The periodic walks of
-//     many spaces end at a long queue: HasRoomForWalk.
+//  3. Polls without news get a fixed share, however many spaces a connection has: IsPollDue.
 //  4. Files get what is left (files.go). During a call they may queue only for callQueue: HasRoomForChunk.
 //  5. Carets use only a path without a queue: HasRoomForCaret.
 
@@ -117,16 +116,6 @@ func (p *Path) HasRoomForChunk(now time.Duration) bool {
 // is under way.
 func (p *Path) HasRoomForCaret(now time.Duration) bool {
 	return p.answersWithin(cmp.Or(p.leastDelay, PromptDelay), caretQueue, now)
-}
-
-// HasRoomForWalk reports whether a periodic random walk from the path's peer may go on, and whether the caller must send a probe.
-// A full window of operations makes a queue of queueTarget, so a longer one shows that the link has nothing to spare.
-//
-// The path's fastest answer counts only up to queueTarget too. The handshakes of many spaces fill a slow link from its first second,
-// so that answer may itself have waited for seconds.
-func (p *Path) HasRoomForWalk(now time.Duration) (hasRoom, needsProbe bool) {
-	least := min(cmp.Or(p.leastDelay, PromptDelay), queueTarget)
-	return p.answersWithin(least, queueTarget, now), now >= p.budget.probedAt+timing.ProbeTimeout
 }
 
 // answersWithin reports whether recent probes take less than a round trip and a queue. Other requests do not count, since their

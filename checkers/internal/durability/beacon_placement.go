@@ -96,11 +96,7 @@ func (d *Checker) impliedReceipt(p *trackedOp, beacon sim.HostID, given int) (x 
 
 // wasPlacedOn reports whether a host has been a beacon of an operation's space. A round may outlast the placement that it began in.
 func (d *Checker) wasPlacedOn(p *trackedOp, h sim.HostID) bool {
-	space := decode.ToKey(p.op.Header.Space)
-	names := func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) }
-	wasProposed := func(x *model.PlacementProposal) bool { return decode.ToKey(x.Op.Header.Space) == space && names(x) }
-	return slices.Contains(d.History.Truth.Spaces[d.History.SpaceByID[space].Number].Beacons, h) ||
-		slices.ContainsFunc(d.History.PlacementProposals, wasProposed) ||
-		slices.ContainsFunc(d.History.PlacementsInForce(p.op.Host, space), names) ||
-		d.History.HasUndecidedForce(p.op.Host, space)
+	space := d.History.SpaceByID[decode.ToKey(p.op.Header.Space)]
+	names := func(x truth.Placement) bool { return slices.Contains(x.Beacons, h) }
+	return names(d.History.Truth.Spaces[space.Number].Placement) || slices.ContainsFunc(d.History.LaterPlacements(space), names)
 }

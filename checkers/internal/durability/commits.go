@@ -309,12 +309,8 @@ func (d *Checker) committed(e *sim.Event, in *step.Committed) {
 			}
 		}
 	case t.strict:
-		for _, p := range k.relaxed {
-			p.safe.Add(int(h))
-		}
-		for _, p := range t.ops {
-			p.safe.Add(int(h))
-		}
+		d.markSafe(h, k.relaxed, e.Key.At)
+		d.markSafe(h, t.ops, e.Key.At)
 		d.markDue(e, k, k.relaxed)
 		d.markDue(e, k, t.ops)
 		k.relaxed = nil

@@ -142,7 +142,7 @@ func (d *Checker) checkRepair(s *truth.Space, owner sim.HostID, at time.Duration
 			return complete < len(p.Beacons) && !slices.ContainsFunc(p.Beacons, needsRepair)
 		}
 		isLost := func(x *trackedOp) bool { return d.isLostFor(owner, p.Beacons, x, v) }
-		isOutOfReach := func(x *trackedOp) bool { return isLost(x) || isCutOff(x, p.Beacons, reachable) }
+		isOutOfReach := func(x *trackedOp) bool { return isLost(x) || wasCutOff(x, from, p.Beacons, reachable) }
 		excuse = cmp.Or(excuse,
 			d.props.excuses.faultyHolders.If(lacksOnly(isLost)),
 			d.props.excuses.beaconsUnreachable.If(lacksOnly(isOutOfReach)))
@@ -201,10 +201,10 @@ func (d *Checker) isLostFor(owner sim.HostID, beacons []sim.HostID, x *trackedOp
 	})
 }
 
-// isCutOff reports whether an operation is only on hosts that are neither reachable nor among some beacons. It has then become
-// durable under another placement, such as one that was forced behind a partition.
-func isCutOff(x *trackedOp, beacons []sim.HostID, reachable func(sim.HostID) bool) bool {
-	holders := x.safe.Members()
+// wasCutOff reports whether at some time an operation was only on hosts that are neither reachable nor among some beacons. It has then
+// become durable under another placement, such as one that was forced behind a partition. Later copies have had no time to spread.
+func wasCutOff(x *trackedOp, at time.Duration, beacons []sim.HostID, reachable func(sim.HostID) bool) bool {
+	holders := slices.DeleteFunc(x.safe.Members(), func(h int) bool { return x.safeAt[sim.HostID(h)] > at })
 	isNear := func(h int) bool { return reachable(sim.HostID(h)) || slices.Contains(beacons, sim.HostID(h)) }
 	return len(holders) > 0 && !slices.ContainsFunc(holders, isNear)
 }

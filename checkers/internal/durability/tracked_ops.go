@@ -34,6 +34,22 @@ type trackedOp struct {
 	askedToKeep container.Bitset // the hosts that any peer asked for a receipt, which pins their copies
 
 	lostAt map[sim.HostID]time.Duration // the last boot of each host that found its safe copy taken by a fault
+	safeAt map[sim.HostID]time.Duration // when each host first had a safe copy; kept only in runs with spare beacons
+}
+
+// markSafe records that a strict commit covers some operations on a host.
+func (d *Checker) markSafe(h sim.HostID, ops []*trackedOp, at time.Duration) {
+	hasSpares := slices.ContainsFunc(d.History.Truth.Spaces, func(s truth.Space) bool { return len(s.Reserve.Owners) > 0 })
+	for _, p := range ops {
+		p.safe.Add(int(h))
+		if _, isKnown := p.safeAt[h]; isKnown || !hasSpares {
+			continue
+		}
+		if p.safeAt == nil {
+			p.safeAt = map[sim.HostID]time.Duration{}
+		}
+		p.safeAt[h] = at
+	}
 }
 
 // loseCopy records that a host has booted without its safe copy.

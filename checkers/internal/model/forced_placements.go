@@ -48,7 +48,7 @@ func (b *History) trackForce(h sim.HostID, o *Operation) {
 // LaterPlacements returns the placements of a space that honest owners have proposed or forced.
 func (b *History) LaterPlacements(s *Space) (all []truth.Placement) {
 	for _, p := range b.PlacementProposals {
-		if p.Acks > 0 && p.Op.Space == s {
+		if p.Acks > 0 && decode.ToKey(p.Op.Header.Space) == s.ID {
 			all = append(all, p.Placement)
 		}
 	}

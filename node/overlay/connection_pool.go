@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -198,10 +199,11 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 	}
 }
 
-// probeTimeout returns how long a quiet peer has for its answer. At a leaf, the largest operation of another peer may be in its way.
+// probeTimeout returns how long a quiet peer has for its answer. At a leaf, one large packet of another peer may be crossing the
+// link, and one more waiting. A new connection could not pass those either, so closing this one would only cut the leaf off.
 func (o *Overlay) probeTimeout() time.Duration {
 	if o.isLeaf {
-		return timing.LongestSilence
+		return max(timing.LongestSilence, 2*flow.SlowestTransfer(o.queue.largest))
 	}
 	return probeTimeout
 }

@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -23,8 +24,12 @@ func comparePublished(s *Scenario, r *results.Record) {
 	if len(s.Published) == 0 {
 		return
 	}
-	if r.Nodes != s.Nodes {
-		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are for %d nodes, but this run has %d", s.Nodes, r.Nodes))
+	for _, p := range s.Published {
+		nodes := cmp.Or(p.Nodes, s.Nodes)
+		warning := fmt.Sprintf("the published figures are for %d nodes, but this run has %d", nodes, r.Nodes)
+		if r.Nodes != nodes && !slices.Contains(r.Warnings, warning) {
+			r.Warnings = append(r.Warnings, warning)
+		}
 	}
 	if i := slices.IndexFunc(r.Settings, func(x results.Setting) bool { return !x.Default && x.Name != "store" }); i >= 0 {
 		r.Warnings = append(r.Warnings, fmt.Sprintf("the published figures are for the unmodified scenario, but this run sets %s", r.Settings[i].Name))

@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -147,6 +148,30 @@ func (w *World) submitRequest(p *Hands, body []byte) (uint64, bool) {
 	ref := w.attach(attachment{id: id, body: body})
 	w.schedule(p.host, p.host, h.life, entry{at: int64(w.now), kind: evRequest, ref: ref})
 	return id, true
+}
+
+// WaitingRequest is a client's request that its host has not taken yet, because it is busy, frozen or asleep.
+type WaitingRequest struct {
+	Host    HostID
+	Since   time.Duration
+	Request step.Request
+}
+
+// WaitingRequests lists them by host, and then in the order in which they were made. It may be called after Run.
+func (w *World) WaitingRequests() (all []WaitingRequest) {
+	for id := range w.hosts {
+		x := w.hosts[id].extra
+		if x == nil {
+			continue
+		}
+		for _, e := range x.inbox {
+			if e.kind == evRequest {
+				r := &w.worldOf(HostID(id)).attachments[e.ref]
+				all = append(all, WaitingRequest{HostID(id), time.Duration(e.at), step.Request{ID: r.id, Body: r.body}})
+			}
+		}
+	}
+	return all
 }
 
 // recordUnissued records a request made to a host that was down.

@@ -48,17 +48,17 @@ func checkRows(t *testing.T, rows []results.Metric, want map[string]between) {
 // In a flood each host gets an operation from the author and from both others. The author's copy comes with its request for a
 // receipt, and is gossiped as an id, which has the overhead of a copy.
 // Plumtree floods until its first prunes arrive, which a burst does not wait for, and GossipSub's mesh is the
-// whole clique. Headers, signatures and the background of heartbeats are allowed 400 bytes a copy.
+// whole clique. Headers, signatures and the background of heartbeats are allowed 400 bytes a copy. A commit takes 8 ms.
 func TestEveryGossipRowByHand(t *testing.T) {
 	const size, overhead = 3000, 400 // no link runs out of send credit
 	for _, c := range []struct {
 		strategy, every string
-		first, later    float64 // gossiped copies per host, of the first operation and of each other one
+		later           float64 // gossiped copies per host, of each operation after the warm-up
 		counted         float64 // broadcasts whose cost the checker can predict
 	}{
-		{"flood", "1s", 3, 3, 4}, {"flood", "1ms", 3, 3, 4},
-		{"gossipsub", "1s", 3, 3, 0}, {"gossipsub", "1ms", 3, 3, 0},
-		{"plumtree", "1s", 3, 1, 3}, {"plumtree", "1ms", 3, 3, 0},
+		{"flood", "1s", 3, 4}, {"flood", "1ms", 3, 4},
+		{"gossipsub", "1s", 3, 0}, {"gossipsub", "1ms", 3, 0},
+		{"plumtree", "1s", 1, 3}, {"plumtree", "1ms", 3, 0},
 	} {
 		t.Run(c.strategy+" every "+c.every, func(t *testing.T) {
 			table, err := Gossip(GossipOptions{Scenario: clique(t, c.every, size, ""), Strategies: []string{c.strategy}, Seed: 1})
@@ -66,12 +66,19 @@ func TestEveryGossipRowByHand(t *testing.T) {
 				t.Fatal(err)
 			}
 			copies := func(n float64) between { return between{n * size, n * (size + overhead)} }
-			gossiped, oneHop := (c.first+3*c.later)/4, between{0.1, 0.101}
+			gossiped, oneHop := c.later, between{0.1, 0.101}
+			third, fourth, offered, achieved := between{0.108, 0.109}, between{0.108, 0.109}, 1.0, 1.0
+			if c.every == "1ms" { // each waits for the commits before it
+				third, fourth, offered, achieved = between{0.122, 0.123}, between{0.129, 0.130}, 1000, 125
+			}
 			want := map[string]between{
-				"reliability": exactly(100), deliveredMetric: exactly(100), owedMetric: exactly(4 * 3), openMetric: exactly(0),
+				"reliability": exactly(100), deliveredMetric: exactly(100), owedMetric: exactly(2 * 3), openMetric: exactly(0),
 				"relative message redundancy": exactly(c.later - 1), "copies per node and operation": exactly(c.later),
 				"last delivery hop": exactly(1), "neighbours per node": exactly(3), "broadcasts held to their law": exactly(c.counted),
-				"delivery p50": oneHop, "delivery p90": oneHop, "delivery p99": oneHop, "p99 over shortest paths": {1, 1.01},
+				"delivery p50": third, "delivery p90": fourth, "delivery p99": fourth, "time to all hosts p50": third, "time to all hosts p100": fourth,
+				"delivery p50 after saving": oneHop, "delivery p90 after saving": oneHop, "delivery p99 after saving": oneHop,
+				"time to 100% of hosts p50": oneHop, "time to 100% of hosts p100": oneHop, "p99 over shortest paths": {1, 1.01},
+				unsentMetric: exactly(0), offeredMetric: exactly(offered), achievedMetric: {0.99 * achieved, achieved},
 				"bytes of payload": {copies(gossiped - 1).low, copies(gossiped-1).high + 100}, "bytes of repair and receipts": {size, size + 2*overhead},
 				"bytes of announcements": {0, (3 - c.later) * 60}, "bytes of tree or mesh": {0, overhead}, "bytes of membership": {0, overhead},
 				"bytes per delivery": {gossiped * size, copies(gossiped).high + 2*overhead}, "packets per delivery": {gossiped + 1, gossiped + 11},
@@ -133,10 +140,11 @@ func TestGossipBytesAreTheNetworks(t *testing.T) {
 	for _, every := range []string{"1s", "70ms", "1ms"} {
 		s := clique(t, every, 3000, "")
 		observer, _ := observeUntil(t, s, s.Duration)
-		_, before := observeUntil(t, s, observer.sent[0].at)
+		_, before := observeUntil(t, s, observer.broadcasts[0].saved)
 		_, after := observeUntil(t, s, observer.lastCopy+1)
+		observer.finish(nil, nil)
 		laterHalf := observer.traffic()
-		observer.whole = true
+		observer.warmUp = 0
 		for i, m := range observer.traffic() {
 			want := (after[m.Name] - before[m.Name]) / 12
 			if math.Abs(m.Value-want) > 1e-6 {
@@ -161,7 +169,7 @@ func TestOpenDeliveriesMakeBounds(t *testing.T) {
 		t.Errorf("want a third open, and bounds above the median:\n%s", table)
 	}
 	names := strings.Join(measureNames(t, table), "\n")
-	if !strings.Contains(table.String(), "≥ 23.99") || !strings.Contains(names, "delivery p99 (lower bound)") {
+	if !strings.Contains(table.String(), "≥ 24.00") || !strings.Contains(names, "delivery p99 (lower bound)") {
 		t.Errorf("want the 24 s from the first operation to the end marked as a bound:\n%s%s", table, names)
 	}
 }

@@ -20,6 +20,8 @@ func IsCost(m results.Measure) bool {
 	switch {
 	case m.Kind != results.Counted, strings.HasPrefix(metric, "bytes of "): // a part of the bytes per delivery
 		return false
+	case isTimeToAll(metric): // its slowest host decides it, so it varies too much between seeds
+		return false
 	case metric == deliveredMetric, metric == "redundancy":
 		return true
 	}

@@ -47,7 +47,7 @@ type GossipCase struct {
 	Nodes    int      `json:"nodes"`
 	Set      []string `json:"set,omitempty"` // as KEY=VALUE
 	Fail     float64  `json:"fail,omitempty"`
-	Degree   int      `json:"degree,omitempty"` // size of the active view; missing in the tables of older builds
+	Degree   int      `json:"degree,omitempty"` // size of the active view; missing in a fixed topology, and in the tables of older builds
 
 	Network string `json:"network,omitempty"` // in words
 	Model   string `json:"model,omitempty"`   // its rates and congestion control; empty if it has neither, as in older builds
@@ -74,6 +74,8 @@ type GossipRow struct {
 
 	// DelayPercentiles has the 1st to the 100th percentile of the delivery delay. It ends before the first that is only a lower bound.
 	DelayPercentiles []float64 `json:"delay_percentiles_s,omitempty"`
+
+	published []results.Metric // its values of the scenario's published figures
 }
 
 // maxWriters caps the users with a role in a large run, because the genesis operation must list them all.
@@ -107,20 +109,31 @@ func Gossip(o GossipOptions) (t GossipTable, err error) {
 		if t.pastSaturation(c) {
 			continue
 		}
-		first := len(t.Rows)
-		for i := range uint64(max(o.Repeat, 1)) {
-			r, err := o.measure(c, o.Seed+i)
-			if err != nil {
-				t.Rows = t.Rows[:first]
-				return t, err
-			}
-			if t.Rows = append(t.Rows, r); o.Progress != nil {
-				o.Progress(r)
-			}
+		_, err = o.addCase(&t, c)
+		if err != nil {
+			return t, err
 		}
-		t.Cases = append(t.Cases, summarise(t.Rows[first:]))
 	}
 	return t, nil
+}
+
+// addCase runs a case at all seeds, and adds it to a table unless a run fails.
+func (o *GossipOptions) addCase(t *GossipTable, c GossipCase) (GossipSummary, error) {
+	var rows []GossipRow
+	for i := range uint64(max(o.Repeat, 1)) {
+		r, err := o.measure(c, o.Seed+i)
+		if err != nil {
+			return GossipSummary{}, err
+		}
+		rows = append(rows, r)
+		if o.Progress != nil {
+			o.Progress(r)
+		}
+	}
+	summary := summarise(rows)
+	summary.Published = o.comparePublished(rows)
+	t.Rows, t.Cases = append(t.Rows, rows...), append(t.Cases, summary)
+	return summary, nil
 }
 
 // resolvedCases returns the cases with their degrees and networks. It finds configuration errors before anything runs.
@@ -206,8 +219,12 @@ func (o *GossipOptions) degree(c GossipCase) (int, error) {
 	return slices.Max(defaults), nil
 }
 
-// defaultDegree returns the size of the active view that a case's strategy and settings give a node by default.
+// defaultDegree returns the size of the active view that a case's strategy and settings give a node by default. It is 0 in a
+// fixed topology, where each host has the neighbours that its links give it.
 func (o *GossipOptions) defaultDegree(c GossipCase) (int, error) {
+	if o.hasFixedTopology() {
+		return 0, nil
+	}
 	c.Degree = 0
 	s, _, err := o.run(c, o.Seed)
 	return spec.MembershipOf(s.Node).Active, err
@@ -296,7 +313,6 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	if row.DefaultDegree, err = o.defaultDegree(c); err != nil {
 		return row, err
 	}
-	observer.whole = o.Scenario != nil
 	set.Observe, set.ObserveLate = observer, true
 	row.AllCheckers = o.AllCheckers || seed == o.Seed
 	if !row.AllCheckers {
@@ -310,31 +326,31 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	if g := r.Grade(); g.Outcome == results.Fail || g.Outcome == results.Invalid || o.Stop != nil && o.Stop() != "" {
 		return row, fmt.Errorf("bench: %s: %s: %s: %s", row.Name(), g.Outcome, g.Name, g.Why)
 	}
-	if len(observer.sent) == 0 {
+	observer.finish(waitingWrites(out.World), r.Faults)
+	if len(observer.broadcasts) == 0 {
 		return row, fmt.Errorf("bench: %s: no operation was broadcast, so there is nothing to measure; set broadcasts above 0", row.Name())
 	}
 	row.Events, row.Wall, row.CPU, row.Digest = r.Events, time.Duration(r.Cost.Wall).Seconds(), (cpuTime() - began).Seconds(), r.Digest
 	v, _ := r.Verdict(measuringChecker)
-	take := func(names ...string) {
-		row.Figures = append(row.Figures, slices.DeleteFunc(slices.Clone(v.Metrics), func(m results.Metric) bool { return !slices.Contains(names, m.Name) })...)
-	}
-	if c.Fail == 0 {
-		take("reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
-		latencies, bounds, percentiles := observer.latencies(out.World.Net(), out.HonestReplicas(), set.Until.At)
-		row.LowerBounds, row.DelayPercentiles = bounds, percentiles
-		row.Figures = slices.Concat(row.Figures, latencies, observer.traffic())
-		row.Figures = append(row.Figures, results.Metric{Name: "neighbours per node", Value: observer.degree(s.Duration)})
-		if o.Scenario != nil {
-			row.Figures = append(row.Figures, observer.adversity()...)
-		}
+	replicas := out.HonestReplicas()
+	load := observer.load(replicas)
+	if c.Fail > 0 {
+		row.Figures = append(o.failureMetrics(row, v, r.Faults[0].Begin, observer), load.metrics()...)
 		return row, nil
 	}
-	take("reliability after the failure", "relative message redundancy", "last delivery hop")
-	if o.Paper {
-		row.Figures = append(row.Figures, hyParViewRow(c.Fail)...)
-	} else if i := slices.IndexFunc(v.Series, func(s results.Series) bool { return s.Name == "reliability" }); i >= 0 {
-		at := r.Faults[0].Begin
-		row.Figures = append(row.Figures, recoveryMetrics(v.Series[i], at, percolation{c.Nodes, observer.degree(time.Duration(at)), 1 - c.Fail}, seed)...)
+	delays := observer.latencies(out.World.Net(), replicas, set.Until.At)
+	row.LowerBounds, row.DelayPercentiles = delays.bounds, delays.percentiles
+	row.Figures = metricsNamed(v, "reliability", "relative message redundancy", "last delivery hop", "copies per node and operation", "broadcasts held to their law")
+	load.countUnsentIn(row.Figures)
+	row.Figures = slices.Concat(row.Figures, delays.metrics, load.metrics(), observer.traffic())
+	row.Figures = append(row.Figures, results.Metric{Name: "neighbours per node", Value: observer.degree(s.Duration)})
+	if o.Scenario != nil {
+		row.Figures = append(row.Figures, observer.adversity()...)
 	}
+	row.published = o.publishedMetrics(row, r)
 	return row, nil
+}
+
+func metricsNamed(v results.Verdict, names ...string) []results.Metric {
+	return where(v.Metrics, func(m results.Metric) bool { return slices.Contains(names, m.Name) })
 }

@@ -1,32 +1,26 @@
 package bench
 
 import (
-	"fmt"
+	"cmp"
 	"math"
 	"slices"
 	"time"
 
-	"gonum.org/v1/gonum/graph/path"
-	"gonum.org/v1/gonum/graph/simple"
-	"gonum.org/v1/gonum/stat"
-
 	"github.com/lifegraph-os/lgos-sim/netsim"
-	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// gossipObserver collects steady-state metrics from a run. The steady state is the later half of the operations.
+// gossipObserver collects steady-state metrics from a run.
 type gossipObserver struct {
-	sent    []*broadcast
-	byID    map[[32]byte]*broadcast
-	changes []viewChange
+	broadcasts []*broadcast // after finish, in the order of their requests
+	warmUp     int          // how many of them come before the steady state
+	byRequest  map[uint64]*broadcast
+	byID       map[[32]byte]*broadcast
+	changes    []viewChange
 	trafficMeter
 
-	whole    bool // all operations count as the steady state, since a fault may strike at any time
-	decoded  *op.Store
-	spaces   map[[32]byte][32]byte // of the operations that are authored but not yet saved
 	sessions map[sim.HostID][]session
 	views    map[sim.HostID][]viewChange // the current neighbours
 	crashes  int
@@ -37,12 +31,12 @@ type gossipObserver struct {
 type session struct{ begin, end time.Duration }
 
 type broadcast struct {
-	space         [32]byte
-	host          sim.HostID
-	at            time.Duration
+	writeRequest
+	op            [32]byte
+	saved         time.Duration  // 0 until its author has saved it, which it does before sending it
 	before, after trafficTotal   // when it was saved, and at its last delivery or copy
 	copies        volume         // its share of the gossip frames
-	took          []float64      // seconds until each other host first applied it
+	took          []float64      // seconds from the request until each other host first applied it
 	by            []sim.HostID   // those hosts, in the same order
 	reached       netsim.HostSet // the same, as a set
 }
@@ -56,23 +50,30 @@ type viewChange struct {
 
 func newGossipObserver() *gossipObserver {
 	return &gossipObserver{
-		byID: map[[32]byte]*broadcast{}, decoded: op.NewStore(1 << 20), spaces: map[[32]byte][32]byte{},
+		byID: map[[32]byte]*broadcast{}, byRequest: map[uint64]*broadcast{},
 		sessions: map[sim.HostID][]session{}, views: map[sim.HostID][]viewChange{},
 		trafficMeter: trafficMeter{ids: map[signatureEnd][32]byte{}, partial: map[linkEnd]*partialFrame{}},
 	}
 }
 
 func (*gossipObserver) Name() string                   { return "tap" }
-func (*gossipObserver) Wants() sim.Kinds               { return sim.OnPacket | sim.OnNote | sim.OnBoot | sim.OnCrash }
 func (*gossipObserver) Sample(time.Duration, sim.View) {}
+func (*gossipObserver) Wants() sim.Kinds {
+	return sim.OnPacket | sim.OnRequest | sim.OnNote | sim.OnBoot | sim.OnCrash
+}
+
 func (t *gossipObserver) Verdict(sim.End) sim.Verdict {
-	return sim.Verdict{Checker: t.Name(), Checked: len(t.sent)}
+	return sim.Verdict{Checker: t.Name(), Checked: len(t.broadcasts)}
 }
 
 func (t *gossipObserver) Observe(e *sim.Event) {
 	switch e.Kind {
 	case sim.OnPacket:
 		t.packet(e.Host, e.Input.(*step.Packet))
+	case sim.OnRequest:
+		if r, ok := takenWrite(e); ok {
+			t.add(r)
+		}
 	case sim.OnBoot:
 		t.endSession(e.Host, e.Key.At)
 		t.sessions[e.Host] = append(t.sessions[e.Host], session{e.Key.At, math.MaxInt64})
@@ -82,6 +83,12 @@ func (t *gossipObserver) Observe(e *sim.Event) {
 	case sim.OnNote:
 		t.note(e.Host, e.Key.At, e.Effect.(*step.Note))
 	}
+}
+
+func (t *gossipObserver) add(r writeRequest) {
+	s := &broadcast{writeRequest: r}
+	t.byRequest[r.id] = s
+	t.broadcasts = append(t.broadcasts, s)
 }
 
 // endSession ends a host's session, if it has one, and empties its views.
@@ -99,18 +106,19 @@ func (t *gossipObserver) endSession(h sim.HostID, at time.Duration) {
 func (t *gossipObserver) note(h sim.HostID, at time.Duration, n *step.Note) {
 	switch n.Kind {
 	case step.NoteAuthored:
-		if o, err := t.decoded.Open(n.Data); err == nil {
-			t.spaces[n.Op] = o.Space
+		if s := t.byRequest[uint64(n.N)]; s != nil {
+			delete(t.byID, s.op) // an earlier operation for the request only prepared this one
+			s.op, t.byID[n.Op] = n.Op, s
 			t.ids[endOf(n.Data)] = n.Op
 			t.ids[endOf(n.Op[:])] = n.Op // a reference
 		}
 	case step.NoteSaved:
-		t.byID[n.Op] = &broadcast{space: t.spaces[n.Op], host: h, at: at, before: t.total}
-		t.sent = append(t.sent, t.byID[n.Op])
-		delete(t.spaces, n.Op)
+		if s := t.byID[n.Op]; s != nil {
+			s.saved, s.before = at, t.total
+		}
 	case step.NoteApplied:
 		if s := t.byID[n.Op]; s != nil && s.host != h && !s.reached.Has(h) {
-			s.took = append(s.took, (at - s.at).Seconds())
+			s.took = append(s.took, (at - s.asked).Seconds())
 			s.by = append(s.by, h)
 			s.reached.Add(h)
 			t.total.deliveries++
@@ -128,12 +136,23 @@ func (t *gossipObserver) note(h sim.HostID, at time.Duration, n *step.Note) {
 	}
 }
 
-func (t *gossipObserver) steady() []*broadcast {
-	if t.whole {
-		return t.sent
+// finish adds the requests that no host has taken, and ends the warm-up. That is the first half of the broadcasts, which build
+// the tree and open the congestion windows. It ends earlier if a fault begins, since the fault's effect is to be measured.
+func (t *gossipObserver) finish(waiting []writeRequest, faults []results.Fault) {
+	for _, r := range waiting {
+		t.add(r)
 	}
-	return t.sent[len(t.sent)/2:]
+	slices.SortStableFunc(t.broadcasts, func(a, b *broadcast) int { return cmp.Compare(a.asked, b.asked) })
+	t.warmUp = len(t.broadcasts) / 2
+	for _, f := range faults {
+		for t.warmUp > 0 && t.broadcasts[t.warmUp-1].asked >= time.Duration(f.Begin) {
+			t.warmUp--
+		}
+	}
 }
+
+// steady returns the broadcasts after the warm-up.
+func (t *gossipObserver) steady() []*broadcast { return t.broadcasts[t.warmUp:] }
 
 // adversity returns the metrics that show whether a scenario's churn and attackers did anything.
 func (t *gossipObserver) adversity() []results.Metric {
@@ -155,94 +174,4 @@ func (t *gossipObserver) degree(before time.Duration) float64 {
 		}
 	}
 	return float64(ends) / float64(max(1, len(views)))
-}
-
-// delays returns the seconds that each of the replicas waited for a broadcast, and how many of them got it. It leaves out
-// a host that was down at some time in between, whose wait says more about its absence than about the strategy.
-func (t *gossipObserver) delays(s *broadcast, replicas netsim.HostSet, end time.Duration) (took []float64, delivered int) {
-	stayed := func(h sim.HostID, seconds float64) bool {
-		return slices.ContainsFunc(t.sessions[h], func(x session) bool { return x.begin <= s.at && (x.end-s.at).Seconds() >= seconds })
-	}
-	for i, h := range s.by {
-		if replicas.Has(h) && stayed(h, s.took[i]) {
-			took = append(took, s.took[i])
-		}
-	}
-	delivered = len(took)
-	outstanding := (end - s.at).Seconds()
-	for h := range replicas.Without(s.reached).All() {
-		if h != s.host && stayed(h, outstanding) {
-			took = append(took, outstanding)
-		}
-	}
-	return took, delivered
-}
-
-// deliveredMetric is the share of the steady state's operations that the other hosts have applied when the run ends.
-const deliveredMetric = "delivered"
-
-// The deliveries that the percentiles cover, and those of them that are outstanding at the end.
-const (
-	owedMetric = "deliveries asked for"
-	openMetric = "deliveries still open"
-)
-
-// latencies returns percentiles of delivery latency. It also compares the 99th with that of the shortest paths from the
-// same authors over the overlay at that time, without jitter, loss or processing time. A delivery that is outstanding at
-// the end counts as made then, since leaving it out would make an overloaded strategy look fast. Only the operations of
-// the given replicas count, and only their deliveries. bounds names the metrics that outstanding deliveries could still raise.
-func (t *gossipObserver) latencies(net *netsim.Network, replicas map[[32]byte]netsim.HostSet, end time.Duration) (metrics []results.Metric, bounds []string, percentiles []float64) {
-	var took, delivered, shortest []float64
-	overlays, changes := map[[32]byte]*simple.WeightedDirectedGraph{}, t.changes
-	for space := range replicas {
-		overlays[space] = simple.NewWeightedDirectedGraph(0, math.Inf(1))
-	}
-	for _, s := range t.steady() {
-		for ; len(changes) > 0 && changes[0].at <= s.at; changes = changes[1:] {
-			c := changes[0]
-			switch overlay := overlays[c.space]; {
-			case !replicas[c.space].Has(c.host) || !replicas[c.space].Has(c.peer):
-			case c.up:
-				overlay.SetWeightedEdge(simple.WeightedEdge{F: simple.Node(c.host), T: simple.Node(c.peer), W: net.Latency(c.host, c.peer).Seconds()})
-			default:
-				overlay.RemoveEdge(int64(c.host), int64(c.peer))
-			}
-		}
-		if !replicas[s.space].Has(s.host) {
-			continue
-		}
-		delays, made := t.delays(s, replicas[s.space], end)
-		took = append(took, delays...)
-		delivered = append(delivered, delays[:made]...)
-		paths := path.DijkstraFrom(simple.Node(s.host), overlays[s.space])
-		for h := range replicas[s.space].All() {
-			if w := paths.WeightTo(int64(h)); w > 0 && !math.IsInf(w, 1) {
-				shortest = append(shortest, w)
-			}
-		}
-	}
-	if len(took) == 0 {
-		return nil, nil, nil
-	}
-	slices.Sort(took)
-	slices.Sort(delivered)
-	slices.Sort(shortest)
-	add := func(name, unit string, percent int, relativeTo float64) {
-		i := percentileIndex(len(took), percent)
-		metrics = append(metrics, results.Metric{Name: name, Value: took[i] / relativeTo, Unit: unit})
-		if i >= len(delivered) || delivered[i] > took[i] {
-			bounds = append(bounds, name)
-		}
-	}
-	for _, p := range []int{50, 90, 99} {
-		add(fmt.Sprintf("delivery p%d", p), "s", p, 1)
-	}
-	if len(shortest) > 0 {
-		add("p99 over shortest paths", "", 99, stat.Quantile(0.99, stat.Empirical, shortest, nil))
-	}
-	return append(metrics,
-		results.Metric{Name: deliveredMetric, Value: 100 * float64(len(delivered)) / float64(len(took)), Unit: "%"},
-		results.Metric{Name: owedMetric, Value: float64(len(took))},
-		results.Metric{Name: openMetric, Value: float64(len(took) - len(delivered))},
-	), bounds, exactPercentiles(took, delivered)
 }

@@ -145,7 +145,7 @@ func (p *gossipPage) delayCurve(c GossipSummary, name string, style int) sheet.S
 }
 
 func distributionFigure(title string, curves []sheet.Series) sheet.Figure {
-	caption := "From saving an operation until another host applies it, over all runs."
+	caption := "From the request until another host applies the operation, over all runs."
 	if slices.ContainsFunc(curves, func(s sheet.Series) bool { return len(s.Points) < 100 }) {
 		caption += " A curve ends below 100 % where deliveries were still open at the end."
 	}

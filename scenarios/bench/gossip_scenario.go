@@ -36,7 +36,14 @@ func (o GossipOptions) withScenario() (GossipOptions, error) {
 	case len(o.Nodes) == 0:
 		o.Nodes = []int{s.Nodes}
 	}
+	if o.hasFixedTopology() {
+		o.Degrees = nil // see degreeWarnings
+	}
 	return o, nil
+}
+
+func (o *GossipOptions) hasFixedTopology() bool {
+	return o.Scenario != nil && spec.TopologyOf(o.Scenario) != ""
 }
 
 // scenarioRun is run for GossipOptions.Scenario. It replaces the clients, and drops what the scenario claims about them.
@@ -109,7 +116,11 @@ func describeScenario(written *scenarios.Scenario) string {
 			strategies = append(strategies, g.Liar.Kind())
 		}
 	}
-	return fmt.Sprintf("\nfaults: %s\nByzantine nodes: %s", listKinds(faults), listKinds(strategies))
+	text := fmt.Sprintf("\nfaults: %s\nByzantine nodes: %s", listKinds(faults), listKinds(strategies))
+	if kind := spec.TopologyOf(&s); kind != "" {
+		text += "\nfixed topology: " + kind
+	}
+	return text
 }
 
 // listKinds lists each kind once, in lines that fit the table.

@@ -12,7 +12,11 @@ import (
 )
 
 func parseScenario(t *testing.T, text string) *scenarios.Scenario {
-	s, err := scenarios.Parse("mine.yaml", []byte("nodes: 12\nduration: 12s\n"+text))
+	return parseWhole(t, "nodes: 12\nduration: 12s\n"+text)
+}
+
+func parseWhole(t *testing.T, text string) *scenarios.Scenario {
+	s, err := scenarios.Parse("mine.yaml", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,7 +71,7 @@ func TestOutstandingDeliveries(t *testing.T) {
 	o := newGossipObserver()
 	o.sessions[2] = []session{{0, time.Hour}}
 	o.sessions[3] = []session{{0, 2 * time.Second}, {3 * time.Second, time.Hour}}
-	took, delivered := o.delays(&broadcast{host: 1, at: time.Second}, netsim.Hosts(1, 2, 3), 10*time.Second)
+	took, delivered := o.delays(&broadcast{writeRequest: writeRequest{host: 1, asked: time.Second}}, netsim.Hosts(1, 2, 3), 10*time.Second)
 	if delivered != 0 || len(took) != 1 || took[0] != 9 {
 		t.Errorf("want only host 2, waiting for 9 s; got %v, of which %d delivered", took, delivered)
 	}

@@ -27,6 +27,8 @@ type GossipSummary struct {
 	GossipCase
 	Runs    int        `json:"runs"`
 	Figures []Estimate `json:"figures"`
+
+	Published []PublishedFigure `json:"published,omitempty"` // if the scenario has some for the case's strategy
 }
 
 // Estimate summarizes a metric over the runs that report it.
@@ -78,7 +80,9 @@ func (e Estimate) title() string {
 		"reliability once mended":          "reached after repair",
 		"healing time":                     "time to heal",
 		"that views of 5 and 30 allow":     "limit for views of 5 and 30",
-		"reliability in HyParView's paper": "reached in the HyParView paper",
+		"reliability in HyParView's paper": "HyParView paper, 10,000 nodes",
+		everywhereAfterSaving + " p50":     "to all hosts p50 after saving",
+		everywhereAfterSaving + " p100":    "to all hosts p100 after saving",
 		"p99 over shortest paths":          "p99 relative to shortest paths",
 	}[e.Name]
 	if !own {
@@ -113,13 +117,13 @@ func (e Estimate) text(runs int) string {
 
 // isCount reports whether a metric is a whole number in each run.
 func (e Estimate) isCount() bool {
-	return slices.Contains([]string{owedMetric, openMetric, "crashes and closed tabs", "Byzantine actions", "broadcasts held to their law"}, e.Name)
+	return slices.Contains([]string{owedMetric, openMetric, unsentMetric, "crashes and closed tabs", "Byzantine actions", "broadcasts held to their law"}, e.Name)
 }
 
 // internal reports whether a metric only checks the benchmark or breaks down another.
 func (e Estimate) internal() bool {
-	return strings.HasPrefix(e.Name, "bytes of ") ||
-		slices.Contains([]string{"broadcasts held to their law", "neighbours per node", "p99 over shortest paths"}, e.Name)
+	return strings.HasPrefix(e.Name, "bytes of ") || strings.HasSuffix(e.Name, afterSaving) || isTimeToAll(e.Name) ||
+		slices.Contains([]string{offeredMetric, achievedMetric, "broadcasts held to their law", "neighbours per node", "p99 over shortest paths"}, e.Name)
 }
 
 // shownMetrics returns each metric that any case reports and that the text and the plot show, once. It omits counts of
@@ -151,24 +155,13 @@ func (t GossipTable) String() string {
 			text = narrow
 		}
 	}
-	return t.networks() + text + t.notes() + t.warningsText()
+	return t.networks() + text + t.publishedText() + t.notes() + t.warningsText()
 }
 
 // notes explains the table.
 func (t GossipTable) notes() string {
-	var notes []string
-	covered := "times and costs cover the later half of the operations"
-	for _, c := range t.Cases {
-		note := fmt.Sprintf("%s at degree %d is what the nodes run unless you change them", c.Strategy, c.possibleDegree())
-		if c.Current && !slices.Contains(notes, note) {
-			notes = append(notes, note)
-		}
-		if c.Scenario != "" {
-			covered = "deliveries are those to honest replicas that stayed up meanwhile;\n" +
-				"redundancy, hops and copies cover the later half of the operations"
-		}
-	}
-	if slices.ContainsFunc(t.Rows, func(r GossipRow) bool { return len(r.LowerBounds) > 0 }) {
+	notes := t.currentNotes()
+	if t.showsLowerBound() {
 		notes = append(notes, "≥ marks a lower bound: a delivery that was still open at the end counts as made then")
 	}
 	if slices.ContainsFunc(t.Rows, func(r GossipRow) bool { return !r.AllCheckers }) {
@@ -176,8 +169,36 @@ func (t GossipTable) notes() string {
 	} else if len(t.Rows) > 0 {
 		notes = append(notes, "every seed had all checkers")
 	}
-	notes = append(notes, "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric)", covered)
+	if slices.ContainsFunc(t.Cases, func(c GossipSummary) bool { return c.Runs > 1 }) {
+		notes = append(notes, "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric)")
+	} else {
+		notes = append(notes, "each case ran at one seed, so a difference may be chance (--repeat gives confidence intervals)")
+	}
+	notes = append(notes, "redundancy, hops and copies cover the later half of the broadcasts")
+	if slices.ContainsFunc(t.Cases, func(c GossipSummary) bool { return c.Fail == 0 }) {
+		notes = append(notes, "deliveries and bytes cover that half too, and all broadcasts since the first fault",
+			"delays count from the request, at honest replicas that stayed up meanwhile")
+	}
 	return strings.Join(notes, ";\n") + "\n"
+}
+
+func (t GossipTable) showsLowerBound() bool {
+	return slices.ContainsFunc(t.Cases, func(c GossipSummary) bool {
+		return strings.Contains(t.cellsOf(c), "≥") || slices.ContainsFunc(c.Published, func(p PublishedFigure) bool { return p.Ours.LowerBound })
+	})
+}
+
+// currentNotes explains the cases that GossipOptions.Current added. A case's settings may have changed its degree.
+func (t GossipTable) currentNotes() (notes []string) {
+	current := where(t.Cases, func(c GossipSummary) bool { return c.Current })
+	for _, cases := range groupBy(current, func(c GossipSummary) int { return c.possibleDegree() }) {
+		c, when := cases[0], "unless you change them"
+		if fanout := c.value("fanout"); fanout != "" {
+			when = "with fanout=" + fanout
+		}
+		notes = append(notes, fmt.Sprintf("%s at degree %d is what the nodes run %s", c.Strategy, c.possibleDegree(), when))
+	}
+	return notes
 }
 
 // columns formats n cases at a time, with a line for each metric.

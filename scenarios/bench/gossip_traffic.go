@@ -1,6 +1,9 @@
 package bench
 
 import (
+	"math"
+	"time"
+
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -123,12 +126,16 @@ func kindOf(class int) string {
 // them, be it that of a duplicate.
 func (t *gossipObserver) traffic() []results.Metric {
 	var copies volume
-	var to trafficTotal
+	var from, to trafficTotal
+	first := time.Duration(math.MaxInt64)
 	deliveries := 0.0
 	for _, s := range t.steady() {
 		deliveries += float64(len(s.took))
 		copies.bytes += s.copies.bytes
 		copies.packets += s.copies.packets
+		if s.saved > 0 && s.saved < first {
+			first, from = s.saved, s.before
+		}
 		if s.after.packets > to.packets || s.after.deliveries > to.deliveries {
 			to = s.after
 		}
@@ -136,7 +143,6 @@ func (t *gossipObserver) traffic() []results.Metric {
 	if deliveries == 0 {
 		return nil
 	}
-	from := t.steady()[0].before
 	meanwhile := float64(to.deliveries - from.deliveries) // with those of earlier operations
 	byKind := map[string]float64{"payload": copies.bytes / deliveries}
 	for class := range wire.Classes {

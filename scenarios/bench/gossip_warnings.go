@@ -2,15 +2,27 @@ package bench
 
 import (
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
-// Warnings returns one for each value of Set that falls short in some case, without running any. It returns none for options
-// that Gossip refuses.
-func (o GossipOptions) Warnings() (warnings []string) {
+// Warnings returns one for each option that falls short, without running any case.
+func (o GossipOptions) Warnings() []string {
+	return slices.Concat(o.degreeWarnings(), o.settingWarnings(), o.publishedWarnings())
+}
+
+func (o *GossipOptions) degreeWarnings() []string {
+	if o.hasFixedTopology() && slices.ContainsFunc(o.Degrees, func(d int) bool { return d != 0 }) {
+		return []string{"--degree has no effect: the topology fixes a node's neighbours"}
+	}
+	return nil
+}
+
+// settingWarnings returns one for each value of Set that falls short in some case. It returns none for options that Gossip refuses.
+func (o GossipOptions) settingWarnings() (warnings []string) {
 	given := o.Set // without what a curve adds
 	if len(given) == 0 {
 		return nil
@@ -57,9 +69,12 @@ func (o *GossipOptions) takesDegreeOfAnother(c GossipCase) bool {
 	return err == nil && ownErr == nil && common != own
 }
 
-// Warnings returns one for each set of cases that have different names and equal results. It goes by what was measured, so it
-// also covers the settings of which GossipOptions.Warnings cannot know that they change nothing.
-func (t GossipTable) Warnings() (warnings []string) {
+// Warnings returns those about what was measured: loads that were not reached, and cases with equal results.
+func (t GossipTable) Warnings() []string { return append(t.loadWarnings(), t.equalityWarnings()...) }
+
+// equalityWarnings returns one for each set of cases that have different names and equal results. It goes by what was measured,
+// so it also covers the settings of which GossipOptions.Warnings cannot know that they change nothing.
+func (t GossipTable) equalityWarnings() (warnings []string) {
 	for _, cases := range groupBy(t.Cases, t.cellsOf) {
 		var names [][]string
 		for _, c := range cases {

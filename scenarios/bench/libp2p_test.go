@@ -136,8 +136,10 @@ func runWholeNodes(b *testing.B, seed uint64, settings ...string) (*replayWorklo
 	}
 	up, down := rates(&s.Network)
 	w.Up, w.Down = int(up), int(down)
-	for i, sent := range recorder.sent {
-		r.Delays, r.Bytes = append(r.Delays, sent.took), append(r.Bytes, w.Messages[i].Bytes)
+	for i, sent := range recorder.broadcasts {
+		var afterSaving waits // the library has no disk
+		afterSaving.add(sent.took, 0, (sent.saved - sent.asked).Seconds())
+		r.Delays, r.Bytes = append(r.Delays, afterSaving.all), append(r.Bytes, w.Messages[i].Bytes)
 	}
 	// This metric includes the copies that receipt requests and anti-entropy send.
 	v, _ := out.Record.Verdict("conservation")

@@ -52,7 +52,9 @@ func newWorkloadRecorder(nodes int) *workloadRecorder {
 	return &workloadRecorder{gossipObserver: newGossipObserver(), hosts: make([]replayHost, nodes), bytes: map[[32]byte]int{}}
 }
 
-func (*workloadRecorder) Wants() sim.Kinds { return sim.OnBoot | sim.OnDial | sim.OnNote }
+func (*workloadRecorder) Wants() sim.Kinds {
+	return sim.OnBoot | sim.OnDial | sim.OnRequest | sim.OnNote
+}
 
 func (r *workloadRecorder) Observe(e *sim.Event) {
 	switch h := &r.hosts[e.Host-1]; e.Kind {
@@ -62,6 +64,8 @@ func (r *workloadRecorder) Observe(e *sim.Event) {
 		if peer := int(sim.HostOf(e.Effect.(*step.Dial).Peer)) - 1; len(h.Anchors) < spec.Dials && !slices.Contains(h.Anchors, peer) {
 			h.Anchors = append(h.Anchors, peer)
 		}
+	case sim.OnRequest:
+		r.gossipObserver.Observe(e)
 	case sim.OnNote:
 		if n := e.Effect.(*step.Note); n.Kind == step.NoteAuthored {
 			if len(r.bytes) == 0 {
@@ -80,8 +84,8 @@ func (r *workloadRecorder) messages() []replayMessage {
 		sizes[b] = r.bytes[id]
 	}
 	var all []replayMessage
-	for _, b := range r.sent {
-		all = append(all, replayMessage{int(b.host) - 1, b.at, sizes[b]})
+	for _, b := range r.broadcasts {
+		all = append(all, replayMessage{int(b.host) - 1, b.saved, sizes[b]})
 	}
 	return all
 }

@@ -16,6 +16,20 @@ import (
 // healedPercent is the reliability at which an overlay counts as healed.
 const healedPercent = 99
 
+// failureMetrics returns the figures of a run with GossipOptions.Fail. v is the verdict of the measuring checker.
+func (o *GossipOptions) failureMetrics(row GossipRow, v results.Verdict, failure results.Seconds, observer *gossipObserver) []results.Metric {
+	metrics := metricsNamed(v, "reliability after the failure", "relative message redundancy", "last delivery hop")
+	if o.Paper {
+		return append(metrics, hyParViewRow(row.Fail)...)
+	}
+	i := slices.IndexFunc(v.Series, func(s results.Series) bool { return s.Name == "reliability" })
+	if i < 0 {
+		return metrics
+	}
+	graph := percolation{row.Nodes, observer.degree(time.Duration(failure)), 1 - row.Fail}
+	return append(metrics, recoveryMetrics(v.Series[i], failure, graph, row.Seed)...)
+}
+
 // recoveryMetrics derives the metrics of a mass failure from each broadcast's reliability:
 //   - The best reach in the first second, which is determined by percolation, since nothing is repaired that soon.
 //   - The mean reliability over the last third, when all possible repairs are done.

@@ -75,7 +75,7 @@ func (t *GossipTable) measures() (out []results.Measure) {
 // betterDirection returns Measure.Better for a gossip metric. Those that describe the setup or a theory have none.
 func betterDirection(m results.Metric) string {
 	neutral := []string{
-		owedMetric, "neighbours per node", "crashes and closed tabs", "Byzantine actions", "broadcasts held to their law",
+		owedMetric, offeredMetric, achievedMetric, "neighbours per node", "crashes and closed tabs", "Byzantine actions", "broadcasts held to their law",
 		"by percolation at this size", "in an endless graph", "that views of 5 and 30 allow", "reliability in HyParView's paper",
 	}
 	switch {

@@ -208,9 +208,10 @@ type Waiver struct {
 
 // Published is a result from the literature that a run prints beside its own. It does not affect the outcome.
 type Published struct {
-	Metric string  `yaml:"metric"` // name of a metric of any checker
-	Value  float64 `yaml:"value"`  // the published value
-	Source string  `yaml:"source"` // where it was published
+	Metric string  `yaml:"metric"`          // name of a metric of any checker
+	Value  float64 `yaml:"value"`           // the published value
+	Source string  `yaml:"source"`          // where it was published
+	Nodes  int     `yaml:"nodes,omitempty"` // size of the published experiment; 0 means that of the scenario
 }
 
 // Placement puts a space on beacons (REP-1). In a space without one, receipts come from neighbours.

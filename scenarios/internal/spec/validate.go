@@ -255,6 +255,9 @@ func (s *Scenario) checkPublished() error {
 		if math.IsNaN(p.Value) || math.IsInf(p.Value, 0) {
 			return fmt.Errorf("published[%d].value: %v is not a finite number", i, p.Value)
 		}
+		if p.Nodes < 0 {
+			return fmt.Errorf("published[%d].nodes: %d is negative", i, p.Nodes)
+		}
 	}
 	return nil
 }

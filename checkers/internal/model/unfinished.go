@@ -62,6 +62,16 @@ func (b *History) WhyUnfinished(r *Request) delays.Cause {
 	return b.CauseAt(r.Host, cause)
 }
 
+// SendableAt returns when other hosts could first be asked for a request's sake. A node sends a write only once its own disk
+// has it, and accepts it in that step. In a burst that is long after the request, since each write has a commit of its own.
+// So deadlines for the work of other hosts count from here. The delivery checker bounds the wait for the reply.
+func (r *Request) SendableAt() time.Duration {
+	if r.FirstStatus == step.Accepted && !r.IsRemote() {
+		return r.RepliedAt
+	}
+	return r.At
+}
+
 // AwaitsDurability reports whether a request is a write, or may have been one, that was not reported durable.
 func (r *Request) AwaitsDurability() bool {
 	switch {

@@ -120,7 +120,7 @@ func (a *Availability) Verdict(end sim.End) sim.Verdict {
 	writes := byElement(a.History, a.writes)
 	services := make([][3]service, len(a.History.Spaces))
 	for _, x := range a.attempts {
-		due := x.At + a.History.Truth.Node.Round
+		due := x.SendableAt() + a.History.Truth.Node.Round
 		late := due + a.History.Truth.Node.Round/8
 		if x.ContentBytes > 0 {
 			a.checkContentWrite(x, due, end)

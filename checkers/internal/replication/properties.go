@@ -48,7 +48,7 @@ func declareAvailability(t *report.Table) availabilityProperties {
 		boundedWait: t.Liveness("bounded-wait",
 			"A request that needs other hosts gets a reply within a round, even if only to say that the result is unknown."),
 		quorumServes: t.Liveness("quorum-serves",
-			"A quorum read or a durable write is served within a round if a quorum of beacons is reachable.",
+			"A quorum read, or a write that its author has saved, is served within a round if a quorum of beacons is reachable.",
 			x.noQuorum, x.congested, x.recoveryBlocked, x.content),
 		migrationCompletes: t.Liveness("migration-completes",
 			"At the end, no node still depends on beacons that were to be replaced.", x.noHonestQuorum, x.outsideCore, x.noCoreQuorum),

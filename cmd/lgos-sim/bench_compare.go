@@ -24,8 +24,13 @@ type benchComparison struct {
 	costs    gate.Table
 }
 
-// sides returns what the other build and this one have measured.
+// sides returns what the other build and this one have measured, with delays that mean the same.
 func (c *benchComparison) sides() (before, after bench.SavedRows) {
+	before, after, _ = bench.MatchDelays(c.measured())
+	return before, after
+}
+
+func (c *benchComparison) measured() (before, after bench.SavedRows) {
 	if c.baseline != nil {
 		return *c.baseline, c.series.Measured(0)
 	}
@@ -57,7 +62,14 @@ func (c *benchComparison) runGate(ctx context.Context) (err error) {
 
 // compareRows fills in the results.Comparison. It fails if the builds have no row in common.
 func (c *benchComparison) compareRows() error {
-	before, after := c.sides()
+	before, after, fromSaving := bench.MatchDelays(c.measured())
+	if fromSaving {
+		remark := c.Before + " counted delays from saving an operation, so those are compared, and not the delays from its request"
+		if slices.ContainsFunc(after.Rows, func(m results.Measure) bool { return strings.Contains(m.Name, "/scenario ") }) {
+			remark += "; with --scenario it left out no warm-up, so delays and bytes may differ even for equal runs"
+		}
+		c.Remarks = append(c.Remarks, remark)
+	}
 	err := c.Compare(before.Rows, after.Rows)
 	remark := cmp.Or(degreeRemark(&c.Comparison), modelRemark(&c.Comparison), trafficRemark(&c.Comparison))
 	if remark == "" {
@@ -104,6 +116,9 @@ func (c benchComparison) print(p *printer, load float64) {
 	if c.series.Stride > 0 && c.series.Len() > 1 && c.Count(results.OtherCount) > 0 {
 		c.Remarks = append(c.Remarks, "each round has its own seeds; these counts are those of the first, and may differ by chance")
 	}
+	if c.series.Stride > 0 {
+		c.withholdVerdictsOnCounts()
+	}
 	if c.Benchmark == "gossip" {
 		c.useLabels()
 	}
@@ -111,6 +126,15 @@ func (c benchComparison) print(p *printer, load float64) {
 	if showsGate {
 		p.row("perf    ", c.gate.Summary([]gate.Table{c.costs}, c.Before, "round"))
 		fmt.Fprint(p, c.costs)
+	}
+}
+
+// withholdVerdictsOnCounts keeps the table from calling a count better or worse. Each is of one seed, so it may differ by chance.
+func (c *benchComparison) withholdVerdictsOnCounts() {
+	for i := range c.Changes {
+		if c.Changes[i].Kind == results.Counted {
+			c.Changes[i].Better = ""
+		}
 	}
 }
 

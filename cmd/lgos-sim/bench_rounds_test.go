@@ -132,6 +132,41 @@ func TestBaselineAtOtherDegree(t *testing.T) {
 	}
 }
 
+// TestBaselineOfOneSeed edits a baseline so that it has one packet more, and counts delays from saving as v0.6 did.
+func TestBaselineOfOneSeed(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "baseline.json")
+	must(t, append(tiny, "--rounds", "1", "--save", file)...)
+	b, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	list, err := results.ParseBaselines(file, b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var rows []results.Measure
+	for _, m := range list.Entries[0].Rows {
+		if strings.HasSuffix(m.Name, "/packets per delivery") {
+			m.Values[0]++
+		}
+		if strings.Contains(m.Name, "/delivery p") == strings.Contains(m.Name, " after saving") {
+			m.Name = strings.Replace(m.Name, " after saving", "", 1)
+			rows = append(rows, m)
+		}
+	}
+	list.Entries[0].Rows = rows
+	if err := list.Save(file); err != nil {
+		t.Fatal(err)
+	}
+	text := strings.Join(strings.Fields(must(t, append(tiny, "--rounds", "1", "--compare", file)...)), " ")
+	if !strings.Contains(text, " 1 different count") || strings.Contains(text, "better") || strings.Contains(text, "delivery p99, s") {
+		t.Errorf("want equal delays, and no verdict on the packets:\n%s", text)
+	}
+	if !strings.Contains(text, "counted delays from saving an operation") {
+		t.Errorf("want a note on the delays:\n%s", text)
+	}
+}
+
 // TestBaselineKeepsItsTransport also checks that both spellings of a fraction name the same rows.
 func TestBaselineKeepsItsTransport(t *testing.T) {
 	t.Setenv("LGOS_SIM_AS_COMMAND", "1")

@@ -200,6 +200,9 @@ func (c Comparison) section(rows []comparedRow, nameOf func(comparedRow) string)
 		if r.detail != "" {
 			details = append(details, capitalize(name)+" is "+r.detail+".")
 		}
+		if r.mediansDisagree() {
+			details = append(details, fmt.Sprintf("The medians of %s point the other way, because the rounds differ more than the builds.", name))
+		}
 		if isFar := r.Ratio > 5 || r.Ratio < 0.2; isFar {
 			builds.X.Log, ratios.X.Log = true, true
 		}
@@ -211,6 +214,10 @@ func (c Comparison) section(rows []comparedRow, nameOf func(comparedRow) string)
 	return sheet.Section{Figures: []sheet.Figure{{Title: "Both builds", Caption: caption, Chart: builds}, {Title: "Ratio", Caption: strings.Join(details, " "), Chart: ratios}}}
 }
 
+// mediansDisagree reports whether the builds' medians and the ratio lie on opposite sides. The ratio compares each round with
+// its counterpart, while the two medians may come from different rounds.
+func (r comparedRow) mediansDisagree() bool { return (r.After-r.Before)*(r.Ratio-1) < 0 }
+
 func (r comparedRow) ratioRow(name string) sheet.Row {
 	ratio := sheet.Exactly(r.Ratio)
 	if r.What != results.TooFew {
@@ -218,6 +225,9 @@ func (r comparedRow) ratioRow(name string) sheet.Row {
 	}
 	ratio.AtLeast = r.later.AtLeast && !r.earlier.AtLeast
 	row := sheet.Row{Name: name, Text: strings.TrimSuffix(charts.Number(r.Ratio)+"×, "+r.verdict, ", "), Marks: []sheet.Mark{{Estimate: ratio, Style: r.style()}}}
+	if r.mediansDisagree() {
+		row.Text += fmt.Sprintf(" (medians: %s×)", charts.Number(r.After/r.Before))
+	}
 	if r.earlier.AtLeast || r.later.AtLeast {
 		row.Text += " (of a lower bound)"
 	}

@@ -27,10 +27,6 @@ const (
 	// The time until the last host has a broadcast. The second counts from saving, and has the name that it has in a run's record.
 	everywhereMetric      = "time to all hosts"
 	everywhereAfterSaving = "time to 100% of hosts"
-
-	// afterSaving ends the name of a delay that counts from when the author has saved the operation. Up to v0.6, the metric
-	// without this suffix did.
-	afterSaving = " after saving"
 )
 
 // isTimeToAll reports whether a metric is a percentile of the time until all hosts have a broadcast.

@@ -55,6 +55,7 @@ func (t CRDTTable) sheet() sheet.Sheet {
 
 func (t ScaleTable) sheet() sheet.Sheet {
 	s := sheet.Sheet{Title: "Scaling", Lead: "How delay and load grow with the hosts of one space.", Facts: []sheet.Fact{seedsFact(t.Seed, 1)}}
+	s.Warnings = t.warnings()
 	if len(t.Fits) == 0 {
 		return s
 	}

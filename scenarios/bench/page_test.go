@@ -263,6 +263,16 @@ func TestComparisonPage(t *testing.T) {
 	p.chart("Ratio").hasShape(charts.Hue(worse), 3, at(delay.Ratio, 1))
 }
 
+func TestComparisonPageReconcilesMediansAndRatio(t *testing.T) {
+	c := slowerBuild(t)
+	if text, _ := Draw(c, Setup{}, "html"); strings.Contains(string(text), "(medians:") {
+		t.Error("medians that agree with the ratio need no explanation")
+	}
+	row := &c.Costs.Rows[0]
+	row.Before, row.After, row.Ratio = 0.169, 0.171, 0.994
+	pageOf(t, c).says("169 ms → 171 ms", "0.994×", "(medians: 1.01×)", "point the other way")
+}
+
 func otherTables() (Table, CRDTTable, ScaleTable) {
 	scale := ScaleTable{Seed: 1, Check: 800, Target: 1e6}
 	for _, n := range []int{100, 200, 400, 800} {

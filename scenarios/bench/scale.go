@@ -114,6 +114,9 @@ func (o *ScaleOptions) measure(nodes int) (ScaleRun, error) {
 	if g.Outcome == results.Fail || r.Problem.Panicked() || r.Problem.Hung() || o.Stop != nil && o.Stop() != "" {
 		return ScaleRun{}, fmt.Errorf("bench: %d nodes, seed %d: %s: %s: %s", nodes, o.Seed, g.Outcome, g.Name, g.Why)
 	}
+	for _, r := range waitingWrites(out.World) {
+		observer.add(r)
+	}
 	run, err := observer.result()
 	if err != nil {
 		return run, fmt.Errorf("bench: %d nodes: %w", nodes, err)

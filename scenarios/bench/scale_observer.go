@@ -17,13 +17,13 @@ import (
 
 // scaleObserver measures a run of scaleScenario, from the nodes' inputs and effects.
 type scaleObserver struct {
-	hosts   []scaleHost // by host; the first is unused
-	store   *op.Store
-	writes  map[op.ID]*scaleWrite
-	genesis int // bytes
-	delays  []float64
-	durable []float64
-	err     error
+	hosts           []scaleHost // by host; the first is unused
+	store           *op.Store
+	writes          map[op.ID]*scaleWrite
+	asked           map[uint64]time.Duration // the time of each measured request
+	genesis         int                      // bytes
+	delays, durable scaleDelays
+	err             error
 }
 
 type scaleHost struct {
@@ -36,19 +36,35 @@ type scaleHost struct {
 }
 
 type scaleWrite struct {
-	op    *op.Operation
-	host  sim.HostID
-	saved time.Duration
+	op           *op.Operation
+	host         sim.HostID
+	asked, saved time.Duration // asked is 0 unless the write is measured
+}
+
+// scaleDelays is a sample of seconds, counted from the request and from saving.
+type scaleDelays struct{ fromRequest, fromSaving []float64 }
+
+func (d *scaleDelays) add(w *scaleWrite, at time.Duration) {
+	d.fromRequest = append(d.fromRequest, (at - w.asked).Seconds())
+	d.fromSaving = append(d.fromSaving, (at - w.saved).Seconds())
+}
+
+func (d *scaleDelays) quantile(p float64) (fromRequest, fromSaving float64) {
+	slices.Sort(d.fromRequest)
+	slices.Sort(d.fromSaving)
+	return stat.Quantile(p, stat.Empirical, d.fromRequest, nil), stat.Quantile(p, stat.Empirical, d.fromSaving, nil)
 }
 
 func newScaleObserver(nodes int) *scaleObserver {
-	return &scaleObserver{hosts: make([]scaleHost, nodes+1), store: op.NewStore(16 << 20), writes: map[op.ID]*scaleWrite{}}
+	return &scaleObserver{
+		hosts: make([]scaleHost, nodes+1), store: op.NewStore(16 << 20), writes: map[op.ID]*scaleWrite{}, asked: map[uint64]time.Duration{},
+	}
 }
 
 func (*scaleObserver) Name() string                   { return "scale" }
 func (*scaleObserver) Sample(time.Duration, sim.View) {}
 func (*scaleObserver) Wants() sim.Kinds {
-	return sim.OnPacket | sim.OnSend | sim.OnConnUp | sim.OnNote
+	return sim.OnPacket | sim.OnSend | sim.OnConnUp | sim.OnRequest | sim.OnNote
 }
 
 // Verdict finds the size of the genesis, which lists the members and their roles.
@@ -73,6 +89,10 @@ func (s *scaleObserver) Observe(e *sim.Event) {
 	switch {
 	case e.Kind == sim.OnNote:
 		s.note(e, e.Effect.(*step.Note))
+	case e.Kind == sim.OnRequest:
+		if r, ok := takenWrite(e); ok {
+			s.add(r)
+		}
 	case e.Kind == sim.OnPacket && at >= scaleIdle && at < scaleBegin:
 		h.idle += len(e.Input.(*step.Packet).Bytes)
 	case e.Kind == sim.OnPacket && busy:
@@ -84,32 +104,39 @@ func (s *scaleObserver) Observe(e *sim.Event) {
 	}
 }
 
+// add records a request, if it is measured.
+func (s *scaleObserver) add(r writeRequest) {
+	if r.asked >= scaleBegin {
+		s.asked[r.id] = r.asked
+	}
+}
+
 func (s *scaleObserver) note(e *sim.Event, n *step.Note) {
 	if n.Kind == step.NoteAuthored {
 		o, err := s.store.Open(slices.Clone(n.Data))
 		s.err = errors.Join(s.err, err)
 		if err == nil {
-			s.writes[n.Op] = &scaleWrite{op: o, host: e.Host}
+			s.writes[n.Op] = &scaleWrite{op: o, host: e.Host, asked: s.asked[uint64(n.N)]}
 		}
 	}
 	w := s.writes[n.Op]
 	if w == nil {
 		return
 	}
-	measured := w.saved >= scaleBegin
+	measured := w.asked > 0
 	switch n.Kind {
 	case step.NoteSaved:
 		w.saved = e.Key.At
 	case step.NoteApplied:
 		s.hosts[e.Host].apply(w.op)
 		if measured && e.Host != w.host {
-			s.delays = append(s.delays, (e.Key.At - w.saved).Seconds())
+			s.delays.add(w, e.Key.At)
 		}
 	case step.NoteDurable:
 		if !measured {
 			return
 		}
-		s.durable = append(s.durable, (e.Key.At - w.saved).Seconds())
+		s.durable.add(w, e.Key.At)
 		for address := range slices.Chunk(n.Data, 4) {
 			s.hosts[sim.HostOf(step.Addr(binary.BigEndian.Uint32(address)))].beacon = true
 		}
@@ -129,20 +156,19 @@ func (s *scaleObserver) result() (ScaleRun, error) {
 	switch {
 	case s.err != nil:
 		return r, s.err
-	case len(s.delays) == 0 || len(s.durable) == 0 || s.genesis == 0:
+	case len(s.delays.fromRequest) == 0 || len(s.durable.fromRequest) == 0 || s.genesis == 0:
 		return r, errors.New("the run had no delivery, no durable write or no genesis to measure")
 	}
-	slices.Sort(s.delays)
-	slices.Sort(s.durable)
-	r.Delay = stat.Quantile(0.5, stat.Empirical, s.delays, nil)
-	r.SlowDelay = stat.Quantile(0.99, stat.Empirical, s.delays, nil)
-	r.Durable = stat.Quantile(0.5, stat.Empirical, s.durable, nil)
+	r.Delay, r.AfterSaving.Delay = s.delays.quantile(0.5)
+	r.SlowDelay, r.AfterSaving.SlowDelay = s.delays.quantile(0.99)
+	r.Durable, r.AfterSaving.Durable = s.durable.quantile(0.5)
+	r.Missing = len(s.asked)*(len(hosts)-1) - len(s.delays.fromRequest)
+	r.Unsent = len(s.asked)
 	for _, w := range s.writes {
-		if w.saved >= scaleBegin {
-			r.Missing += len(hosts) - 1
+		if w.asked > 0 && w.saved > 0 {
+			r.Unsent--
 		}
 	}
-	r.Missing -= len(s.delays)
 	nodes, window := float64(len(hosts)), scaleWindow.Seconds()
 	for _, h := range hosts {
 		r.IdleBytes += float64(h.idle) / (scaleBegin - scaleIdle).Seconds() / nodes

@@ -20,9 +20,9 @@ import (
 // ScaleRun is what one size of the scale benchmark measured. Bytes are those of frames, without the transport's headers.
 type ScaleRun struct {
 	Nodes       int     `json:"nodes"`
-	Delay       float64 `json:"delay_p50_s"` // from saving a write until a replica applies it
+	Delay       float64 `json:"delay_p50_s"` // from the request for a write until a replica applies it
 	SlowDelay   float64 `json:"delay_p99_s"`
-	Durable     float64 `json:"durable_p50_s"`      // from saving it until a quorum of beacons has it
+	Durable     float64 `json:"durable_p50_s"`      // from the request until a quorum of beacons has it
 	IdleBytes   float64 `json:"idle_bytes_per_s"`   // that the mean node receives without writes
 	Bytes       float64 `json:"bytes_per_s"`        // the same with writes
 	BeaconBytes float64 `json:"beacon_bytes_per_s"` // that the busiest beacon sends and receives
@@ -33,6 +33,16 @@ type ScaleRun struct {
 	Events      uint64  `json:"events"`
 	Digest      string  `json:"digest"`
 	CPU         float64 `json:"cpu_s"`
+
+	Unsent      int         `json:"unsent,omitempty"`      // writes that their authors had not saved at the end; their deliveries are missing
+	AfterSaving ScaleDelays `json:"after_saving,omitzero"` // missing up to v0.6, where the delays above had this meaning
+}
+
+// ScaleDelays has the delays of a ScaleRun, counted from when the author has saved a write.
+type ScaleDelays struct {
+	Delay     float64 `json:"delay_p50_s"`
+	SlowDelay float64 `json:"delay_p99_s"`
+	Durable   float64 `json:"durable_p50_s"`
 }
 
 // ScaleFit is the least-squares line A + B·x of one metric, where x is the number of hosts or its decimal logarithm.
@@ -198,7 +208,19 @@ func (t ScaleTable) String() string {
 	w.Flush()
 	fmt.Fprintf(&b, "\nFigures above %s hosts are extrapolated. Their margins assume that each curve keeps its form.\n",
 		results.Integer(t.Runs[len(t.Runs)-1].Nodes))
+	for _, warning := range t.warnings() {
+		b.WriteString(results.Row("warning: ", warning))
+	}
 	return b.String()
+}
+
+func (t ScaleTable) warnings() (all []string) {
+	for _, r := range t.Runs {
+		if r.Unsent > 0 {
+			all = append(all, fmt.Sprintf("the offered load was not reached at %d hosts: the authors never sent %d of the writes", r.Nodes, r.Unsent))
+		}
+	}
+	return all
 }
 
 // JSON returns the table in its file format.
@@ -213,6 +235,12 @@ func (t *ScaleTable) measures() (out []results.Measure) {
 		out = append(out, noisy(results.Timed, name+"cpu", "s", r.CPU)...)
 		for _, m := range scaleMetrics(r) {
 			out = append(out, count(name+m.Metric, m.Unit, "lower", m.of(r)))
+		}
+		if d := r.AfterSaving; d != (ScaleDelays{}) {
+			add := func(metric string, v float64) { out = append(out, count(name+metric+afterSaving, "s", "lower", v)) }
+			add("delay p50", d.Delay)
+			add("delay p99", d.SlowDelay)
+			add("durable p50", d.Durable)
 		}
 		out = append(out, digest(name+"digest", r.Digest)...)
 	}

@@ -5,8 +5,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
+	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 func (t *ScaleTable) fitOf(metric string) ScaleFit {
@@ -60,6 +63,9 @@ func TestScaleMeasuresRealRuns(t *testing.T) {
 		if r.Missing != 0 {
 			t.Errorf("%d nodes: %d deliveries are missing", r.Nodes, r.Missing)
 		}
+		if commit := r.Delay - r.AfterSaving.Delay; commit < 0.008 || commit > 0.02 {
+			t.Errorf("%d nodes: want the author's commit of 8 ms in the delay, got %v", r.Nodes, commit)
+		}
 		for _, m := range scaleMetrics(r) {
 			if !(m.of(r) > 0) && m.Metric != "beacon links" { // so few members may all keep their links
 				t.Errorf("%d nodes: %s is %g", r.Nodes, m.Metric, m.of(r))
@@ -82,5 +88,28 @@ func TestScaleMeasuresRealRuns(t *testing.T) {
 		if err == nil {
 			t.Errorf("%+v was accepted", o)
 		}
+	}
+}
+
+// Of two requests, one is saved after 2 s, and the other never.
+func TestScaleCountsFromTheRequest(t *testing.T) {
+	s, id := newScaleObserver(3), op.ID{1}
+	s.genesis = 1
+	s.add(writeRequest{id: 1, asked: scaleBegin})
+	s.add(writeRequest{id: 2, asked: scaleBegin})
+	s.writes[id] = &scaleWrite{op: &op.Operation{ID: id}, host: 1, asked: s.asked[1]}
+	note := func(h sim.HostID, after time.Duration, kind step.NoteKind) {
+		s.Observe(&sim.Event{Kind: sim.OnNote, Host: h, Key: sim.Key{At: scaleBegin + after}, Effect: &step.Note{Kind: kind, Op: id}})
+	}
+	note(1, 2*time.Second, step.NoteSaved)
+	note(2, 3*time.Second, step.NoteApplied)
+	note(3, 3*time.Second, step.NoteApplied)
+	note(1, 4*time.Second, step.NoteDurable)
+	r, err := s.result()
+	if err != nil || r.Delay != 3 || r.Durable != 4 || r.AfterSaving != (ScaleDelays{1, 1, 2}) || r.Missing != 2 || r.Unsent != 1 {
+		t.Errorf("%+v: %v", r, err)
+	}
+	if text := (ScaleTable{Runs: []ScaleRun{r}}).String(); !strings.Contains(text, "the offered load was not reached at 3 hosts") {
+		t.Errorf("no warning in\n%s", text)
 	}
 }

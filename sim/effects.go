@@ -91,7 +91,11 @@ func (w *World) applyEffect(id HostID, h *host, f step.Effect) {
 		w.schedule(id, id, h.life, entry{at: saturatingAdd(h.awakeAt(w.now), x.After), kind: evTimer, arg: index, ref: gen})
 	case *step.Commit:
 		d := &h.ensureExtra().disk
+		begin := max(d.idleAt, w.now)
 		at := d.issue(w.now, x, &w.cfg.Disk)
+		if w.tap != nil && w.tap.work != nil {
+			w.tap.work.Committed(id, begin, at)
+		}
 		w.keys.intern(d.pending[len(d.pending)-1].Put)
 		w.scheduleCommitted(id, h, at)
 	case *step.Read:

@@ -26,6 +26,14 @@ type ReassemblyObserver interface {
 	Reassembled(m LinkMessage)
 }
 
+// WorkObserver is a LinkObserver that also learns when a host's CPU and disk are occupied. It is told in advance, so a crash or
+// a stalled disk may still change that.
+type WorkObserver interface {
+	LinkObserver
+	Computed(h HostID, begin, end time.Duration)  // the CPU time of a step
+	Committed(h HostID, begin, end time.Duration) // a transaction, without its wait for earlier ones
+}
+
 // LinkMessage is a Send effect.
 type LinkMessage struct {
 	At       time.Duration

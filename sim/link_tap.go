@@ -11,6 +11,7 @@ import (
 // the methods below test that first wherever they run for each packet.
 type linkTap struct {
 	observer LinkObserver
+	work     WorkObserver // the same, or nil
 	ids      map[*host]HostID
 	sends    []uint32                // by host
 	causes   map[endpointID]endCause // of the endpoints that are ending
@@ -34,6 +35,7 @@ func (w *World) initTap() {
 		return
 	}
 	w.tap = &linkTap{observer: w.cfg.Links, ids: map[*host]HostID{}, sends: make([]uint32, len(w.hosts)), causes: map[endpointID]endCause{}}
+	w.tap.work, _ = w.cfg.Links.(WorkObserver)
 	for id := range w.hosts {
 		w.tap.ids[&w.hosts[id]] = HostID(id)
 	}

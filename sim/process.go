@@ -251,6 +251,9 @@ func (w *World) step(id HostID, h *host, in step.Input, key Key, now step.Now, k
 	}
 	if out.Cost > 0 {
 		h.busyUntil = max(h.busyUntil, h.awakeAt(w.now)+out.Cost) // a triggered fault may have frozen the tab
+		if w.tap != nil && w.tap.work != nil {
+			w.tap.work.Computed(id, h.busyUntil-out.Cost, h.busyUntil)
+		}
 		if len(out.List) > 0 {
 			h.busy = true
 			h.ensureExtra().deferred = &deferredStep{out, key}

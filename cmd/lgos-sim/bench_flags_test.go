@@ -38,7 +38,7 @@ var smallBenchmarks = map[string]string{
 var benchFlagValues = map[string]string{
 	"engine hosts": "101", "engine load": "jitter", "engine workers": "2", "engine peers": "peers.json",
 	"gossip scenario": "calm-gossip", "gossip strategy": "plumtree", "gossip nodes": "9", "gossip degree": "4", "gossip set": "bytes=100",
-	"gossip loss": "0.125", "gossip fail": "0.25", "gossip curve": "size",
+	"gossip loss": "0.125", "gossip fail": "0.25", "gossip curve": "size", "gossip limit": "1ms",
 	"crdt trace": "trace.json", "crdt conformance": "trace.json", "crdt peers": "no-peers",
 	"gpu kernel": "bfs.u32", "gpu device": "webgpu", "gpu size": "128", "gpu variant": "tiled", "gpu save-profile": "written.yaml",
 	"tasks strategy": "adaptive", "tasks byzantine": "0.375", "tasks cheat": "0.5", "tasks workers": "6", "tasks tasks": "12", "tasks overhead": "20",
@@ -49,6 +49,7 @@ var benchFlagValues = map[string]string{
 // benchFlagBases replaces smallBenchmarks for the flags that need or exclude others.
 var benchFlagBases = map[string]string{
 	"gossip fail": "--nodes=8 --strategy=flood", "gossip paper": "--nodes=8 --strategy=flood --fail=0.25",
+	"gossip limit":        "--nodes=8 --strategy=flood",
 	"gossip all-checkers": smallBenchmarks["gossip"] + " --repeat=2", "tasks overhead": "--overhead=21 --workers=5 --tasks=10",
 }
 

@@ -5,6 +5,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -20,9 +21,9 @@ import (
 // gossipFlags are the flags of bench gossip.
 type gossipFlags struct {
 	bench.GossipOptions
-	set, loss []string
-	scenario  string
-	all       bool
+	set, loss, limit []string
+	scenario         string
+	all              bool
 }
 
 func newBenchGossip() *cobra.Command {
@@ -31,7 +32,7 @@ func newBenchGossip() *cobra.Command {
 	check := func() error { return f.checkAndWarn(cmd) }
 	measure := func(ctx context.Context, say func(string)) (benchTable, error) {
 		t, err := f.measure(ctx, say)
-		warnOfEqualResults(cmd, t.(bench.GossipTable))
+		printTableWarnings(cmd, t.(bench.GossipTable))
 		return t, err
 	}
 	cmd = benchCommand("gossip", "Compare broadcast strategies: reliability, redundancy, hops, latency, bytes", check, measure,
@@ -39,7 +40,8 @@ func newBenchGossip() *cobra.Command {
 	cmd.Example = "  lgos-sim bench gossip --strategy plumtree,gossipsub --nodes 100 --degree 8,12,16 --repeat 10\n" +
 		"  lgos-sim bench gossip --scenario my-network.yaml --degree 5,12 --loss 1%,5%\n" +
 		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg\n" +
-		"  lgos-sim bench gossip --curve size --set bandwidth=5Mbit:20Mbit --plot size.html"
+		"  lgos-sim bench gossip --curve size --set bandwidth=5Mbit:20Mbit --plot size.html\n" +
+		"  lgos-sim bench gossip --nodes 30 --limit p99=2s,delivered=99.9% --plot limit.html"
 	cmd.PreRunE = f.loadScenario
 	flags := cmd.Flags()
 	flags.StringVar(&f.scenario, "scenario", "", "take the network, groups and faults from the scenario `FILE` or name")
@@ -54,6 +56,7 @@ func newBenchGossip() *cobra.Command {
 	flags.BoolVar(&f.AllCheckers, "all-checkers", false, "run all checkers at every seed, not only at each case's first")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.StringVar(&f.Curve, "curve", "", "measure delay against size, or against load up to saturation")
+	flags.StringSliceVar(&f.limit, "limit", nil, "find the highest rate that meets a `BOUND`: p99=2s, delivered=99%")
 	flags.BoolVar(&f.all, "all", false, "also show the metrics that only explain others")
 	acceptAliases(cmd, map[string]string{"runs": "repeat"})
 	return cmd
@@ -87,7 +90,7 @@ func scenarioHash(cmd *cobra.Command) (string, error) {
 
 // checkAndWarn checks the flags, and warns of the settings that fall short.
 func (f *gossipFlags) checkAndWarn(cmd *cobra.Command) error {
-	err := f.check()
+	err := firstError(f.check(), f.checkLimit(cmd))
 	if err != nil {
 		return err
 	}
@@ -96,6 +99,18 @@ func (f *gossipFlags) checkAndWarn(cmd *cobra.Command) error {
 		printError(cmd.ErrOrStderr(), "warning: "+warning)
 	}
 	return nil
+}
+
+// checkLimit reads --limit. Two builds would try different rates, so its rows cannot be compared.
+func (f *gossipFlags) checkLimit(cmd *cobra.Command) (err error) {
+	switch flags := cmd.Flags(); {
+	case !flags.Changed("limit"):
+		return nil
+	case flags.Changed("compare") || flags.Changed("save"):
+		return errors.New("--limit cannot be combined with --save or --compare; compare at one rate instead, as in --set every=50ms")
+	}
+	f.Limit, err = bench.ParseObjective(f.limit)
+	return err
 }
 
 func (f *gossipFlags) check() error {
@@ -144,8 +159,8 @@ func (f *gossipFlags) measure(ctx context.Context, say func(string)) (benchTable
 	return t, keepFinished(ctx, err, len(t.Cases))
 }
 
-// warnOfEqualResults prints the warnings with which the table ends, if CSV or JSON is printed in its place.
-func warnOfEqualResults(cmd *cobra.Command, t bench.GossipTable) {
+// printTableWarnings prints the warnings with which the table ends, if CSV or JSON is printed in its place.
+func printTableWarnings(cmd *cobra.Command, t bench.GossipTable) {
 	printsTable := cmd.Flag("csv").Value.String() != stdout && cmd.Flag("json").Value.String() != stdout
 	if printsTable {
 		return

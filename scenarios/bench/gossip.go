@@ -33,6 +33,9 @@ type GossipOptions struct {
 
 	Curve string // SizeCurve, LoadCurve or ""; the table then shows delay against that, by default at 100 nodes
 
+	// Limit, if not nil, searches for each case's highest rate of broadcasts that meets it. The table is then a LoadCurve.
+	Limit *Objective
+
 	// Scenario, if not nil, replaces steady-gossip, by default at its own size. Of its workloads and steps, only the first
 	// workload of the kind broadcasts runs. If there is none, its honest members broadcast.
 	Scenario *scenarios.Scenario
@@ -75,6 +78,8 @@ type GossipRow struct {
 	// DelayPercentiles has the 1st to the 100th percentile of the delivery delay. It ends before the first that is only a lower bound.
 	DelayPercentiles []float64 `json:"delay_percentiles_s,omitempty"`
 
+	Busiest *Usage `json:"busiest,omitempty"` // only with GossipOptions.Limit
+
 	published []results.Metric // its values of the scenario's published figures
 }
 
@@ -100,16 +105,18 @@ func Gossip(o GossipOptions) (t GossipTable, err error) {
 	if err != nil {
 		return t, err
 	}
-	t.Curve = o.Curve
+	t.Curve, t.Objective = o.Curve, o.Limit
 	cases, err := o.resolvedCases()
 	if err != nil {
 		return t, err
 	}
 	for _, c := range cases {
-		if t.pastSaturation(c) {
-			continue
+		switch {
+		case o.Limit != nil:
+			err = o.addLimit(&t, c)
+		case !t.pastSaturation(c):
+			_, err = o.addCase(&t, c)
 		}
-		_, err = o.addCase(&t, c)
 		if err != nil {
 			return t, err
 		}
@@ -131,7 +138,7 @@ func (o *GossipOptions) addCase(t *GossipTable, c GossipCase) (GossipSummary, er
 		}
 	}
 	summary := summarise(rows)
-	summary.Published = o.comparePublished(rows)
+	summary.Published, summary.Busiest = o.comparePublished(rows), meanBusiest(rows)
 	t.Rows, t.Cases = append(t.Rows, rows...), append(t.Cases, summary)
 	return summary, nil
 }
@@ -318,6 +325,11 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	if !row.AllCheckers {
 		set.OnlyChecker = measuringChecker
 	}
+	work, _ := broadcastsOf(&s)
+	usage := newUsageMeter(&work)
+	if o.Limit != nil {
+		set.Links = usage
+	}
 	out, err := scenarios.Run(s, set)
 	if err != nil {
 		return row, err
@@ -346,6 +358,10 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	row.Figures = append(row.Figures, results.Metric{Name: "neighbours per node", Value: observer.degree(s.Duration)})
 	if o.Scenario != nil {
 		row.Figures = append(row.Figures, observer.adversity()...)
+	}
+	if o.Limit != nil {
+		row.Figures = append(row.Figures, observer.growth(replicas, set.Until.At)...)
+		row.Busiest = usage.busiest(observer.saving(usage.begin, usage.end), out.Groups)
 	}
 	row.published = o.publishedMetrics(row, r)
 	return row, nil

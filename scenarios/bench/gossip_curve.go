@@ -28,14 +28,22 @@ const (
 )
 
 // withCurve returns the options with the settings that their curve needs, unless they are given.
-func (o GossipOptions) withCurve() (GossipOptions, error) {
-	if o.Curve == "" {
-		return o, nil
+func (o GossipOptions) withCurve() (_ GossipOptions, err error) {
+	if o.Limit != nil {
+		o, err = o.withLimit()
+	}
+	if o.Curve == "" || err != nil {
+		return o, err
 	}
 	defaults := map[string][]string{}
 	switch {
 	case len(o.Fail) > 0:
 		return o, fmt.Errorf("--curve %s: a run with --fail measures no delay; give one of the two", o.Curve)
+	case o.Limit != nil:
+		defaults["every"] = []string{(time.Second / firstRate).String()}
+		if !o.hasOwnBroadcasts() {
+			defaults["bytes"] = []string{loadBytes}
+		}
 	case o.Curve == SizeCurve:
 		defaults["bytes"] = []string{"100", "1000", "4000", "16000", "60000"}
 		defaults["every"] = []string{"1s"}
@@ -157,14 +165,17 @@ func (t GossipTable) curveText() string {
 				cells = append(cells, c.Figure(name).text(c.Runs))
 			}
 			remark := ""
-			if t.Curve == LoadCurve && saturated(points[0], c) {
+			switch {
+			case t.Objective != nil && t.Objective.missedBy(c) != "":
+				remark = " missed"
+			case t.Objective == nil && t.Curve == LoadCurve && saturated(points[0], c):
 				remark = " saturated"
 			}
 			fmt.Fprintf(&b, format, append(cells, remark)...)
 		}
 		b.WriteByte('\n')
 	}
-	if t.Curve == LoadCurve {
+	if t.Curve == LoadCurve && t.Objective == nil {
 		fmt.Fprintf(&b, "saturated: the median delay is over %d times that of the lightest load, or 1 %% is undelivered;\n", saturatedDelay)
 	}
 	return b.String()

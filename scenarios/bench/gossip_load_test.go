@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // onePublisher is a scenario without its workload and disk.
@@ -54,11 +55,13 @@ func TestLightLoadIsReached(t *testing.T) {
 	}
 }
 
+const frozenPublisher = `
+work: [{kind: broadcasts, groups: [publisher], begin: 3s, every: 100ms, operations: 10}]
+faults: [{kind: frozen-tab, groups: [publisher], begin: 2900ms, end: 4950ms, least: 2s}]`
+
 // A frozen tab takes no request, so its node knows nothing of the wait.
 func TestDelayCountsTheWaitForTheHost(t *testing.T) {
-	table, mean := publish(t, `
-work: [{kind: broadcasts, groups: [publisher], begin: 3s, every: 100ms, operations: 10}]
-faults: [{kind: frozen-tab, groups: [publisher], begin: 2900ms, end: 4950ms, least: 2s}]`)
+	table, mean := publish(t, frozenPublisher)
 	if mean("delivery p99") < 1.8 || mean(owedMetric) != 20 {
 		t.Errorf("want all 10 broadcasts, of which the first waits 1.9 s:\n%s", table)
 	}
@@ -104,5 +107,17 @@ func TestNotesFitTheRuns(t *testing.T) {
 	table.Cases[0].Runs = 2
 	if notes := table.notes(); !strings.Contains(notes, "95 % confidence") || strings.Contains(notes, "one seed") {
 		t.Errorf("want the intervals explained:\n%s", notes)
+	}
+}
+
+func TestRequestsThatNoHostHasTaken(t *testing.T) {
+	s := parseWhole(t, onePublisher+frozenPublisher)
+	out, err := scenarios.Run(*s, scenarios.Settings{Seed: 1, Until: &sim.Key{At: 3450 * time.Millisecond}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	waiting := waitingWrites(out.World)
+	if len(waiting) != 5 || waiting[4].asked != 3400*time.Millisecond || !out.HonestReplicas()[waiting[0].space].Has(waiting[0].host) {
+		t.Errorf("want the publisher's 5 requests from 3 s to 3.4 s, got %v", waiting)
 	}
 }

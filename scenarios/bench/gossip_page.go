@@ -32,9 +32,12 @@ func (t GossipTable) sheet() sheet.Sheet {
 	p.shared = sharedWords(settings)
 	s := sheet.Sheet{Title: "Broadcast strategies", Facts: p.facts(), Warnings: t.Warnings()}
 	s.Lead = "How operations spread among whole nodes on a simulated network. Times are virtual, so they do not depend on the machine."
-	if t.Curve != "" {
+	switch {
+	case t.Objective != nil:
+		s.Sections = p.limitSections()
+	case t.Curve != "":
 		s.Sections = p.curveSections()
-	} else {
+	default:
 		s.Sections = append(p.delaySections(), p.metricsSection())
 	}
 	return s
@@ -248,8 +251,11 @@ func (p *gossipPage) curveFigure(metric string) sheet.Figure {
 				continue
 			}
 			x := cmp.Or(c.position(p.Curve), 1) // the axis has no place for a padding of 0
-			chart.X.Ticks = appendNew(chart.X.Ticks, plot.Tick{Value: x, Label: p.positionText(c)})
-			chart.Y = sheet.Axis{Unit: e.Unit, Log: e.Unit != ""}
+			// A search's rates lie too close together for a tick at each.
+			if p.Objective == nil {
+				chart.X.Ticks = appendNew(chart.X.Ticks, plot.Tick{Value: x, Label: p.positionText(c)})
+			}
+			chart.Y = sheet.Axis{Unit: e.Unit, Log: e.Unit != "" && e.Unit != "%"}
 			s.Points = append(s.Points, sheet.Point{X: sheet.Exactly(x), Y: e.estimate()})
 		}
 		chart.Series = append(chart.Series, s)

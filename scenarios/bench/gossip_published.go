@@ -78,7 +78,7 @@ func (o *GossipOptions) publishedWarnings() []string {
 	}
 	const leftOut = "the scenario's published figures are left out: they are for "
 	switch own := spec.BroadcastFigures(o.Scenario.Node).Strategy; {
-	case o.Curve != "":
+	case o.Curve != "" || o.Limit != nil:
 		return []string{leftOut + "its own workload, which is varied here"}
 	case !slices.Contains(o.strategies(), own):
 		return []string{leftOut + own + ", which --strategy does not have"}

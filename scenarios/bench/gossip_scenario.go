@@ -46,6 +46,14 @@ func (o *GossipOptions) hasFixedTopology() bool {
 	return o.Scenario != nil && spec.TopologyOf(o.Scenario) != ""
 }
 
+func (o *GossipOptions) hasOwnBroadcasts() bool {
+	if o.Scenario == nil {
+		return false
+	}
+	_, own := broadcastsOf(o.Scenario)
+	return own
+}
+
 // scenarioRun is run for GossipOptions.Scenario. It replaces the clients, and drops what the scenario claims about them.
 func (o *GossipOptions) scenarioRun(c GossipCase, set scenarios.Settings) (scenarios.Scenario, scenarios.Settings, error) {
 	s := *o.Scenario

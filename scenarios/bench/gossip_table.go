@@ -19,6 +19,9 @@ type GossipTable struct {
 	Rows  []GossipRow     `json:"rows"`
 	Curve string          `json:"curve,omitempty"` // as in GossipOptions
 
+	Objective *Objective    `json:"objective,omitempty"` // GossipOptions.Limit
+	Limits    []GossipLimit `json:"limits,omitempty"`    // the results of its searches, whose points are the cases
+
 	AllMetrics bool `json:"-"` // the text and the plot also show the metrics that only explain others; JSON and CSV always do
 }
 
@@ -29,6 +32,7 @@ type GossipSummary struct {
 	Figures []Estimate `json:"figures"`
 
 	Published []PublishedFigure `json:"published,omitempty"` // if the scenario has some for the case's strategy
+	Busiest   *Usage            `json:"busiest,omitempty"`   // only in a search for the limit
 }
 
 // Estimate summarizes a metric over the runs that report it.
@@ -146,7 +150,7 @@ func (t GossipTable) shownMetrics() []Estimate {
 // String formats the table in at most 100 columns.
 func (t GossipTable) String() string {
 	if t.Curve != "" && !t.AllMetrics {
-		return t.networks() + t.curveText() + t.notes() + t.warningsText()
+		return t.networks() + t.curveText() + t.limitsText() + t.notes() + t.warningsText()
 	}
 	text := t.columns(3, 20)
 	if len(t.Cases)%4 == 0 {
@@ -155,7 +159,7 @@ func (t GossipTable) String() string {
 			text = narrow
 		}
 	}
-	return t.networks() + text + t.publishedText() + t.notes() + t.warningsText()
+	return t.networks() + text + t.publishedText() + t.limitsText() + t.notes() + t.warningsText()
 }
 
 // notes explains the table.
@@ -241,14 +245,20 @@ func (t GossipTable) CSV() ([]byte, error) {
 	lines := [][]string{{"strategy", "nodes", "set", "fail", "figure", "unit", "runs", "mean", "std_err", "margin", "degree", "model", "lower_bound"}}
 	for _, c := range t.Cases {
 		for _, e := range c.Figures {
-			var line []string
-			for _, v := range []any{c.Strategy, c.Nodes, strings.Join(c.Set, " "), c.Fail, e.Name, e.Unit, e.Runs, e.Mean, e.StdErr, e.Margin, c.Degree, c.Model, e.LowerBound} {
-				line = append(line, fmt.Sprint(v))
-			}
-			lines = append(lines, line)
+			lines = append(lines, csvLine(c.GossipCase, e))
 		}
+	}
+	for _, l := range t.Limits {
+		lines = append(lines, csvLine(l.GossipCase, Estimate{Name: "highest sustained rate", Unit: "1/s", Runs: t.Cases[0].Runs, Mean: l.Sustained, LowerBound: l.Missed == 0}))
 	}
 	var b bytes.Buffer
 	err := csv.NewWriter(&b).WriteAll(lines)
 	return b.Bytes(), err
+}
+
+func csvLine(c GossipCase, e Estimate) (line []string) {
+	for _, v := range []any{c.Strategy, c.Nodes, strings.Join(c.Set, " "), c.Fail, e.Name, e.Unit, e.Runs, e.Mean, e.StdErr, e.Margin, c.Degree, c.Model, e.LowerBound} {
+		line = append(line, fmt.Sprint(v))
+	}
+	return line
 }

@@ -70,7 +70,13 @@ func (o *GossipOptions) takesDegreeOfAnother(c GossipCase) bool {
 }
 
 // Warnings returns those about what was measured: loads that were not reached, and cases with equal results.
-func (t GossipTable) Warnings() []string { return append(t.loadWarnings(), t.equalityWarnings()...) }
+// A search for the limit has none, since it overloads on purpose, and tries rates that hardly differ.
+func (t GossipTable) Warnings() []string {
+	if t.Objective != nil {
+		return nil
+	}
+	return append(t.loadWarnings(), t.equalityWarnings()...)
+}
 
 // equalityWarnings returns one for each set of cases that have different names and equal results. It goes by what was measured,
 // so it also covers the settings of which GossipOptions.Warnings cannot know that they change nothing.

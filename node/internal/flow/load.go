@@ -50,7 +50,7 @@ func (p *Path) RoomForPushes(now time.Duration) int {
 
 // Push registers bytes that the peer does not answer. The next request covers them. It reports whether they are so many that the
 // caller should send a probe. A link that has not been slow needs one for half its shared window, and at most one more a second on
-// each path.
+// each path, unless a stream would use up that path's window.
 func (p *Path) Push(bytes int, now time.Duration) (needsProbe bool) {
 	a := p.access
 	p.pushed.add(bytes, now)
@@ -62,8 +62,24 @@ func (p *Path) Push(bytes int, now time.Duration) (needsProbe bool) {
 	if a.hasLimit(now) {
 		return p.pushed.bytes >= max(smallBytes, int(a.limit/16))
 	}
+	if p.isRunningOut(now) {
+		return true
+	}
 	isBurst := p.pushed.bytes >= bulkBytes && a.pushed.bytes >= 2*bulkBytes
 	return isBurst && now >= p.lastSentAt+pushMemory
+}
+
+// isRunningOut reports whether a stream of pushes has used half the window, and at its rate will use the rest. Only an answer makes
+// room again, so a probe that is sent once the window is full stops the stream for a round trip, however fast the link is.
+// A burst has no rate, and a request that is under way will bring an answer anyway.
+func (p *Path) isRunningOut(now time.Duration) bool {
+	const shortestStream = pushMemory / 10
+	window, age := max(p.window, SlowWindow), now-p.pushed.since
+	if !p.IsIdle() || age < shortestStream || p.pushed.bytes < window/2 {
+		return false
+	}
+	untilAnswer := pushMemory + max(p.leastDelay, PromptDelay) // to the probe that is due after pushMemory
+	return int64(p.pushed.bytes)*int64(untilAnswer) >= int64(window)*int64(age)
 }
 
 // forecast predicts the queue of a link that has been slow.

@@ -58,3 +58,30 @@ func TestWritesOfALeafShareAWindow(t *testing.T) {
 		t.Error("no room after an answer")
 	}
 }
+
+// A stream of 22 kB/s passes the window of a new path within a second, but a round trip carries only a quarter of it.
+// With several paths, the probes that their shared window needs do not reach each of them in time.
+func TestSteadyPushesNeverWaitOnAFastLink(t *testing.T) {
+	const frame, interval, roundTrip = 440, 20 * time.Millisecond, 200 * time.Millisecond
+	l := &line{now: time.Second}
+	paths, probes := l.paths(24), 0
+	answers := map[time.Duration][]*Path{}
+	for now := time.Second; now < 4*time.Second; now += interval {
+		for _, p := range answers[now] {
+			p.Answer(Key{}, now)
+		}
+		for i, p := range paths {
+			if p.RoomForPushes(now) <= 0 {
+				t.Fatalf("path %d has no room at %v", i, now)
+			}
+			if p.Push(frame, now) || now == time.Second { // the first stands for any recent request
+				p.Send(Key{}, 0, now)
+				answers[now+roundTrip] = append(answers[now+roundTrip], p)
+				probes++
+			}
+		}
+	}
+	if probes > 6*len(paths) {
+		t.Errorf("%d probes on %d paths in 3 s", probes, len(paths))
+	}
+}

@@ -32,9 +32,12 @@ func (t GossipTable) sheet() sheet.Sheet {
 	p.shared = sharedWords(settings)
 	s := sheet.Sheet{Title: "Broadcast strategies", Facts: p.facts(), Warnings: t.Warnings()}
 	s.Lead = "How operations spread among whole nodes on a simulated network. Times are virtual, so they do not depend on the machine."
-	if t.Curve != "" {
+	switch {
+	case t.Objective != nil:
+		s.Sections = p.limitSections()
+	case t.Curve != "":
 		s.Sections = p.curveSections()
-	} else {
+	default:
 		s.Sections = append(p.delaySections(), p.metricsSection())
 	}
 	return s
@@ -145,7 +148,7 @@ func (p *gossipPage) delayCurve(c GossipSummary, name string, style int) sheet.S
 }
 
 func distributionFigure(title string, curves []sheet.Series) sheet.Figure {
-	caption := "From saving an operation until another host applies it, over all runs."
+	caption := "From the request until another host applies the operation, over all runs."
 	if slices.ContainsFunc(curves, func(s sheet.Series) bool { return len(s.Points) < 100 }) {
 		caption += " A curve ends below 100 % where deliveries were still open at the end."
 	}
@@ -248,8 +251,11 @@ func (p *gossipPage) curveFigure(metric string) sheet.Figure {
 				continue
 			}
 			x := cmp.Or(c.position(p.Curve), 1) // the axis has no place for a padding of 0
-			chart.X.Ticks = appendNew(chart.X.Ticks, plot.Tick{Value: x, Label: p.positionText(c)})
-			chart.Y = sheet.Axis{Unit: e.Unit, Log: e.Unit != ""}
+			// A search's rates lie too close together for a tick at each.
+			if p.Objective == nil {
+				chart.X.Ticks = appendNew(chart.X.Ticks, plot.Tick{Value: x, Label: p.positionText(c)})
+			}
+			chart.Y = sheet.Axis{Unit: e.Unit, Log: e.Unit != "" && e.Unit != "%"}
 			s.Points = append(s.Points, sheet.Point{X: sheet.Exactly(x), Y: e.estimate()})
 		}
 		chart.Series = append(chart.Series, s)

@@ -30,23 +30,28 @@ func liveCommands() []*cobra.Command {
 
 func newLive() *cobra.Command {
 	var o live.Options
+	defaults := live.DefaultSpaceLimits()
+	var spaceQuota sizeFlag
 	var quota string
 	cmd := &cobra.Command{
 		Use:   "live",
-		Short: "Serve a real space to browsers, with signaling and a beacon",
-		Long: `live serves the page, a signaling service and a beacon for one space until you press Ctrl-C. Each
+		Short: "Serve real spaces to browsers, with signaling and a beacon",
+		Long: `live serves the page, a signaling service and a beacon for a space until you press Ctrl-C. Each
 tab that opens an invitation link runs the node that the simulator runs.
 
 With --sealed, the first user of the admin link founds an encrypted space and owns it, and the server
 cannot read it. Without, the server founds a plain space, and also prints a link for members.
 
-Later starts reopen the space in the data folder. Only this computer can load the page, unless
+In the page, members can found further spaces, which are always encrypted.
+
+Later starts reopen all spaces in the data folder. Only this computer can load the page, unless
 --listen or --url says otherwise.`,
 		Example: `  lgos-sim live --sealed
   lgos-sim live --sealed --name "Our team" --listen :443 --url https://team.example.org \
     --tls-cert cert.pem --tls-key key.pem --udp 8471 --relay 3478`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			o.Spaces.Quota = cmp.Or(uint64(spaceQuota), defaults.Quota)
 			if quota == "" {
 				return runLive(cmd, o)
 			}
@@ -63,6 +68,9 @@ Later starts reopen the space in the data folder. Only this computer can load th
 	fs.StringVar(&o.Name, "name", "", "the `NAME` of a new space (default: "+live.DefaultName+")")
 	fs.BoolVar(&o.Sealed, "sealed", false, "encrypt a new space, whose owner is the first user of the admin link")
 	fs.StringVar(&quota, "quota", "", "let each user of a new space write `SIZE`, such as 50MB")
+	fs.IntVar(&o.Spaces.Total, "max-spaces", defaults.Total, "let members found `N` spaces in all, up to 100")
+	fs.IntVar(&o.Spaces.PerMember, "spaces-per-member", defaults.PerMember, "let one member found `N` spaces")
+	fs.Var(&spaceQuota, "space-quota", "the `SIZE` of --quota in a member's new space (default: 50MB)")
 	fs.BoolVar(&o.RenewQuota, "renew-quota", false, "give each user the quota again, in a space that is not sealed")
 	fs.StringVar(&o.Appoint, "appoint", "", "make the user with this `KEY` an owner, in a space that is not sealed")
 	fs.BoolVar(&o.ForceCheckpoint, "force-checkpoint", false, "resume checkpoints after most beacons have lost their disks")
@@ -102,7 +110,9 @@ func addServerFlags(cmd *cobra.Command, o *live.Options, listen string) {
 	fs.StringArrayVar(&o.ICEServers, "ice-server", nil, "a `SERVER`, as stun:HOST:PORT or turn:USER:PASSWORD@HOST:PORT; may be repeated")
 	fs.Var((*sizeFlag)(&o.Files.File), "max-file", "the largest file's `SIZE`, up to 64MiB (default: 25MB)")
 	fs.Var((*sizeFlag)(&o.Files.PerUser), "files-per-user", "the `SIZE` of all files of one user (default: 256MiB)")
-	fs.Var((*sizeFlag)(&o.Files.Kept), "files-total", "the `SIZE` of all files that this server keeps (default: 1GiB)")
+	fs.Var((*sizeFlag)(&o.Files.Kept), "files-total", "the `SIZE` of all files of the first space here (default: 1GiB)")
+	fs.Var((*sizeFlag)(&o.Spaces.Files), "space-files", "the `SIZE` of all files of a member's space here (default: 256MiB)")
+	o.Spaces.Files = live.DefaultSpaceLimits().Files // after the flag, whose help would show it in bytes
 	fs.StringVar(&o.Record, "record", "", "record the node's inputs, with keys and plaintext, in this `FOLDER`")
 	build := scenarios.Build()
 	o.Commit = build.Commit
@@ -214,6 +224,9 @@ func printFurtherBeacons(p *printer, s *live.Server, o *live.Options) {
 }
 
 func printServing(p *printer, s *live.Server, o *live.Options, models string) {
+	for _, f := range s.FoundedSpaces() {
+		p.row("space   ", f.String())
+	}
 	if models != "" { // the operator's default folder is not a service's
 		fmt.Fprintf(p, "models  to offer them to tabs: lgos-sim models fetch --folder '%s'\n", strings.ReplaceAll(models, "'", `'\''`))
 	}

@@ -96,29 +96,45 @@ func (s *Server) startFurther(firstServer string) error {
 		return err
 	}
 	servers[own].URL = s.URL
-	space, err := newSpace(k.Genesis, k.IssuerSecret, servers)
+	s.space, err = k.space(servers)
+	if err == nil {
+		err = s.readFounded()
+	}
 	if err != nil {
 		return err
 	}
-	s.Name, s.Sealed = space.Name, space.Secrecy != op.Plain
+	s.Name, s.Sealed = s.space.Name, s.space.Secrecy != op.Plain
 	var origins []string
 	for _, x := range servers {
 		origins = append(origins, x.URL)
 	}
-	s.serve(web, space.issuer, origins)
+	s.serve(web, s.space.issuer, origins)
+	err = s.startFurtherNode()
+	if err != nil {
+		return err
+	}
+	s.startAllFounded()
+	s.follow(k)
+	return nil
+}
+
+// startFurtherNode starts the beacon of one space on a further server.
+func (s *Server) startFurtherNode() error {
+	o, space := &s.options, s.space
 	node, err := beaconSetup(&o.NodeOptions)
 	if err != nil {
 		return err
 	}
+	node.Servers = space.servers // a founded space's file has the URLs as they were when it was fetched
 	store := filepath.Join(o.Data, beaconStore)
-	if !exists(store) && !node.FirstStart && s.askForFirstStart(space, node, servers[0].URL) {
+	if !exists(store) && !node.FirstStart && s.askForFirstStart(space, node, space.servers[0].URL) {
 		node.FirstStart = true
 		err = beginFirstStart(store)
 		if err != nil {
 			return err
 		}
 	}
-	return s.startNode(space, node, beaconStore, servers[0].URL)
+	return s.startNode(node, beaconStore, space.servers[0].URL)
 }
 
 // beaconSetup returns the setup for one boot of a data folder's beacon.
@@ -161,6 +177,10 @@ func readBeaconKeys(dir string) (*beaconKeys, error) {
 	return k, err
 }
 
+func (k *beaconKeys) space(servers []setup.Server) (*space, error) {
+	return newSpace(k.Genesis, k.Kind, k.IssuerSecret, servers)
+}
+
 func (k *beaconKeys) check() error {
 	err := checkFormat(k.Format)
 	switch {
@@ -177,30 +197,30 @@ func (k *beaconKeys) check() error {
 
 // writeBeaconFiles brings the beaconFile of each server up to date with the first one's keys, URLs and ICE servers. That of a
 // further server never claims a first start, since an operator may copy it again to replace a beacon that is lost. That
-// beacon asks the first server instead.
+// beacon asks the first server instead. For a founded space it also fetches the file from there.
 func writeBeaconFiles(o *Options, k *keys, s *space, founded bool) error {
-	for server, address := range s.beacons() {
-		want := &beaconKeys{Format: k.Format, Setup: *k.ownSetup(s, address, o.ICEServers)}
-		switch {
-		case k.hasOwnKey(s, server, o.NoBeacon):
-			want.Identity = k.ownIdentityOf(server)
-		case o.NoBeacon && (!s.Voters.IsZero() || k.VoterKey == ownersKey):
-			want.Identity = k.identityOf(server)
-			o.log(beaconFile + " now holds the owner's key, with which the first beacon votes: guard a copy as you do " + serverFile)
-		}
-		dir := o.Data
-		if server == 0 {
-			want.FirstStart = founded
-		} else {
-			want.IssuerSecret = s.issuer
-			dir = BeaconFolder(o.Data, server)
-		}
-		err := writeBeaconFile(dir, want)
-		if err != nil {
-			return err
-		}
+	own := beaconKeysOf(o, k, s, 0)
+	own.FirstStart = founded
+	err := writeBeaconFile(o.Data, own)
+	for server := 1; server < len(s.servers) && s.kind == "" && err == nil; server++ {
+		err = writeBeaconFile(BeaconFolder(o.Data, server), beaconKeysOf(o, k, s, server))
 	}
-	return nil
+	return err
+}
+
+func beaconKeysOf(o *Options, k *keys, s *space, server int) *beaconKeys {
+	b := &beaconKeys{Format: k.Format, Setup: *k.ownSetup(s, beaconOf(server), o.ICEServers)}
+	if server > 0 {
+		b.IssuerSecret = s.issuer
+	}
+	switch {
+	case k.hasOwnKey(s, server, o.NoBeacon):
+		b.Identity = k.ownIdentityOf(server)
+	case o.NoBeacon && (!s.Voters.IsZero() || k.VoterKey == ownersKey):
+		b.Identity = k.identityOf(server)
+		o.log(beaconFile + " now holds the owner's key, with which the first beacon votes: guard a copy as you do " + serverFile)
+	}
+	return b
 }
 
 func writeBeaconFile(dir string, want *beaconKeys) error {

@@ -153,7 +153,7 @@ func TestFirstBeaconVotesWhereverItRuns(t *testing.T) {
 func TestStoredOfferKeepsItsCharter(t *testing.T) {
 	t.Parallel()
 	o := sealedIn(t.TempDir())
-	k, err := newKeys(DefaultName, &o)
+	k, err := newKeys(newSecret(), DefaultName, &o)
 	check(t, err)
 	k.Sealed.Voters = nil
 	check(t, k.save(o.Data))

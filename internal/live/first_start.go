@@ -13,7 +13,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
-	"github.com/lifegraph-os/lgos-sim/internal/live/server"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 )
 
@@ -50,7 +49,7 @@ func (s *Server) askForFirstStart(space *space, own *setup.Setup, firstServer st
 	if !space.Voters.IsZero() {
 		ctx, cancel := context.WithTimeout(context.Background(), firstStartTimeout)
 		defer cancel()
-		request := setup.FirstStartRequest{Beacon: own.Address, Proof: firstStartProof(own.Identity)}
+		request := setup.FirstStartRequest{Beacon: own.Address, Proof: firstStartProof(own.Identity), Space: own.Space}
 		_, err := native.Post(ctx, firstServer, setup.FirstStartPath, request, &reply)
 		if err != nil {
 			s.options.log("the first server cannot say whether this beacon is new, so it votes only after a checkpoint of the others: " + err.Error())
@@ -66,14 +65,14 @@ func (s *Server) askForFirstStart(space *space, own *setup.Setup, firstServer st
 // grants nothing, since a beacon may have begun without asking, and have been given its vote by that.
 func (s *Server) grantFirstStart(ctx context.Context, r *setup.FirstStartRequest) (*setup.FirstStart, error) {
 	if !s.isReady() {
-		return nil, errors.New("the server is starting")
+		return nil, errStarting
 	}
 	s.granting.Lock()
 	defer s.granting.Unlock()
 	k := s.keys
 	number := slices.Index(s.space.beacons(), r.Beacon)
 	if number < 1 || !hmac.Equal(r.Proof, firstStartProof(k.ownIdentityOf(number))) {
-		return nil, &server.Refusal{Why: "that is not a further beacon of this space"}
+		return nil, errNoFurtherBeacon
 	}
 	i := slices.Index(k.Unstarted, r.Beacon)
 	if i < 0 {

@@ -3,7 +3,6 @@
 package live
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/server"
@@ -34,7 +33,7 @@ func (s *Server) found(r *setup.JoinRequest) error {
 	}
 	switch {
 	case !s.isReady():
-		return errors.New("the server is starting")
+		return errStarting
 	case s.space.Members[0].Identity != owner:
 		return &server.Refusal{Why: "someone has founded the space with this link already: ask its owner for an invitation"}
 	}

@@ -27,12 +27,37 @@ type health struct {
 
 	// Stall changes neither Status nor the HTTP status: a supervisor that takes the server away would prevent the cure.
 	Stall *stall `json:"stall,omitempty"`
+
+	// All the above is of the first space. Likewise, no founded space changes it.
+	Founded foundedHealth `json:"founded,omitzero"`
+}
+
+// foundedHealth counts the spaces that members have founded. The route is public, so only the log names them.
+type foundedHealth struct {
+	Spaces  int `json:"spaces"`
+	Failing int `json:"failing"` // not running, or with a full disk
+	Stalled int `json:"stalled"`
+}
+
+func (s *Server) checkFounded(ctx context.Context) (all foundedHealth) {
+	for _, f := range s.foundedServers() {
+		all.Spaces++
+		h, working := f.checkHealth(ctx)
+		if !working || !f.isReady() {
+			all.Failing++
+		}
+		if h.Stall != nil {
+			all.Stalled++
+		}
+	}
+	return all
 }
 
 func (s *Server) health(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTimeout)
 	defer cancel()
 	h, working := s.checkHealth(ctx)
+	h.Founded = s.checkFounded(ctx)
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	if !working {

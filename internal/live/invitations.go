@@ -35,6 +35,9 @@ type shownInvitation struct {
 
 // Decide admits with an invitation from the page, if the server owns the space. So nobody waits for an admin there.
 func (m members) Decide(ctx context.Context, a *setup.Application) error {
+	if m.space.kind == setup.Personal && !a.Device {
+		return &server.Refusal{Why: "This is a personal space, which takes only its owner's devices."}
+	}
 	if m.keys == nil || m.Sealed || a.Device {
 		return nil
 	}

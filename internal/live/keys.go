@@ -4,7 +4,6 @@ package live
 
 import (
 	"crypto/ed25519"
-	"crypto/rand"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -44,6 +43,8 @@ type keys struct {
 
 	Unstarted []step.Addr `json:"unstarted,omitempty"` // the further beacons that have not asked for their first start
 	VoterKey  string      `json:"voter_key,omitempty"` // see chooseVoterKey; set by an upgrade
+
+	Kind setup.Kind `json:"kind,omitempty"` // of a space that a member has founded beside the first
 }
 
 // readKeys reads a data folder's keys. It returns nil if the folder is new.
@@ -54,7 +55,7 @@ func readKeys(dir string) (*keys, error) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		return k, err
 	}
-	for _, other := range []string{beaconFile, beaconStore, ownerStore, gatewayStore} {
+	for _, other := range []string{beaconFile, beaconStore, ownerStore, gatewayStore, spacesFolder} {
 		_, err := os.Lstat(filepath.Join(dir, other))
 		if err == nil {
 			return nil, fmt.Errorf("%s is missing, but %s is there: restore it, or choose another --data folder", path, other)
@@ -64,9 +65,8 @@ func readKeys(dir string) (*keys, error) {
 }
 
 // newKeys founds a space or, if it is to be sealed, prepares the offer from which a user will.
-func newKeys(name string, o *Options) (k *keys, err error) {
-	k = &keys{Format: fileFormat, Secret: make(secret, 32), BeaconURLs: o.BeaconURLs}
-	rand.Read(k.Secret)
+func newKeys(seed secret, name string, o *Options) (k *keys, err error) {
+	k = &keys{Format: fileFormat, Secret: seed, BeaconURLs: o.BeaconURLs}
 	offer := &setup.Offer{Name: name, Nonce: k.Secret.derive("nonce")[:16], Quota: o.Quota}
 	if o.Sealed {
 		k.Sealed = offer
@@ -178,7 +178,7 @@ func (k *keys) space(url string) (*space, error) {
 			servers = append(servers, setup.Server{Service: serviceOf(i), URL: u})
 		}
 	}
-	return newSpace(k.Genesis, k.issuer(), servers)
+	return newSpace(k.Genesis, k.Kind, k.issuer(), servers)
 }
 
 // token returns the token of a role's invitation link.
@@ -186,12 +186,16 @@ func (k *keys) token(role op.Role) string {
 	return base64.RawURLEncoding.EncodeToString(k.Secret.derive(fmt.Sprintf("token %d %d", role, k.Links))[:18])
 }
 
+func (k *keys) addressSeedOf(addr step.Addr) secret {
+	return k.Secret.derive(fmt.Sprintf("address key %d", addr))
+}
+
 // ownSetup returns the setup of the node at one of the servers' own addresses.
 func (k *keys) ownSetup(s *space, addr step.Addr, iceServers []string) *setup.Setup {
-	purpose := fmt.Sprintf("address key %d", addr)
+	seed := k.addressSeedOf(addr)
 	return &setup.Setup{
-		Admission:   s.admission(addr, k.Secret.publicKey(purpose), iceServers),
-		AddressSeed: k.Secret.derive(purpose),
+		Admission:   s.admission(addr, op.KeyOf(ed25519.NewKeyFromSeed(seed)), iceServers),
+		AddressSeed: seed,
 		Beacon:      slices.Contains(s.beacons(), addr),
 	}
 }

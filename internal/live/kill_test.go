@@ -31,7 +31,8 @@ func TestMain(m *testing.M) {
 	if len(os.Args) < 4 || os.Args[1] != serveArgument {
 		os.Exit(m.Run())
 	}
-	s, err := Start(Options{Listen: os.Args[3], BeaconURLs: os.Args[4:], NodeOptions: NodeOptions{Data: os.Args[2], Record: os.Args[2]}})
+	node := NodeOptions{Data: os.Args[2], Record: os.Args[2]}
+	s, err := Start(Options{Listen: os.Args[3], BeaconURLs: os.Args[4:], Spaces: DefaultSpaceLimits(), NodeOptions: node})
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)

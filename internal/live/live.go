@@ -1,6 +1,6 @@
 //go:build !wasm
 
-// Package live runs the servers of one real space, each from a data folder: the page, the signaling service, the beacon and a
+// Package live runs the servers of real spaces, each from a data folder: the page, the signaling services, the beacons and a
 // relay. Its subpackages are the parts.
 package live
 
@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gofrs/flock"
@@ -32,7 +33,7 @@ import (
 
 const lockWait = 500 * time.Millisecond // the system may take a moment to release the lock of a killed process
 
-// Server is a running server of a space.
+// Server is a running server of a space, and of those that members have founded beside it.
 type Server struct {
 	URL      string // for users
 	LocalURL string // for programs on this host, without TLS
@@ -53,6 +54,7 @@ type Server struct {
 	service step.Addr // its own
 	routes  *server.Server
 	relay   *relay.Relay // or nil
+	port    *native.Port // the fixed one of all its beacons, or nil
 	failed  chan error
 
 	closing sync.Mutex
@@ -63,22 +65,38 @@ type Server struct {
 	space        *space
 	node         *native.Node
 	nodeIsBeacon bool
-	ready        chan struct{} // closed once those three are set
+	ready        chan struct{} // closed once those three are set; a further server and a founded space have space from the start
 	roles        roleCache
+	changes      changeCounts
 
 	granting sync.Mutex
 	scanned  map[op.ID]bool  // operations searched for revocations
 	removed  map[op.Key]bool // the identities that those name
+
+	parent *Server // of a founded space. Only the server of a first space has the rest
+
+	listing  sync.Mutex
+	founded  []*Server   // it only grows
+	founding sync.Mutex  // held from the check of the limits until the new space runs
+	offers   secret      // see foundAnother
+	started  atomic.Bool // the first server has started the founded spaces that it had
+	knowsAll atomic.Bool // a further server has all that the first has
 }
+
+var errStarting = errors.New("the server is starting")
 
 // Start opens the space of a data folder, or founds one, and serves it as its first server.
 func Start(o Options) (*Server, error) { return run(o, (*Server).start) }
 
-func run(o Options, start func(*Server) error) (*Server, error) {
-	s := &Server{
+func newServer(o Options) *Server {
+	return &Server{
 		options: o, service: setup.Service, failed: make(chan error, 1), ready: make(chan struct{}),
-		scanned: map[op.ID]bool{}, removed: map[op.Key]bool{},
+		scanned: map[op.ID]bool{}, removed: map[op.Key]bool{}, offers: newSecret(),
 	}
+}
+
+func run(o Options, start func(*Server) error) (*Server, error) {
+	s := newServer(o)
 	err := start(s)
 	if err != nil {
 		s.Close()
@@ -103,15 +121,29 @@ func (s *Server) start() error {
 		return fmt.Errorf("--beacon-url %s is this server: name only the further ones", s.URL)
 	}
 	err = s.openData()
+	if err == nil {
+		err = s.readFounded()
+	}
 	if err != nil {
 		return err
 	}
 	web.config.Origins = map[string][]string{gun.Path: gunOrigins}
 	s.serve(web, s.keys.issuer(), s.BeaconURLs)
-	if s.AwaitsOwner {
-		return nil
+	if !s.AwaitsOwner {
+		err = s.startFirstSpace()
 	}
-	err = s.startSpace(s.Founded)
+	if err != nil {
+		return err
+	}
+	s.startAllFounded()
+	s.started.Store(true)
+	return nil
+}
+
+// startFirstSpace starts it, and does what the options ask for in it.
+func (s *Server) startFirstSpace() error {
+	o := &s.options
+	err := s.startSpace(s.Founded)
 	if err == nil && o.RenewQuota {
 		err = s.renewQuota()
 	}
@@ -163,7 +195,7 @@ func (s *Server) openData() error {
 	k, err := readKeys(o.Data)
 	isNew := err == nil && k == nil
 	if isNew {
-		k, err = newKeys(cmp.Or(o.Name, DefaultName), o)
+		k, err = newKeys(newSecret(), cmp.Or(o.Name, DefaultName), o)
 	}
 	if err != nil {
 		return err
@@ -206,10 +238,14 @@ func (k *keys) charter() (name string, quota uint64) {
 // startSpace writes the beacons' files, and starts the first server's node.
 func (s *Server) startSpace(founded bool) error {
 	o, k := &s.options, s.keys
-	space, err := k.space(s.URL)
+	var err error
+	if s.space == nil {
+		s.space, err = k.space(s.URL)
+	}
 	if err != nil {
 		return err
 	}
+	space := s.space
 	err = writeBeaconFiles(o, k, space, founded)
 	if err != nil {
 		return err
@@ -232,16 +268,16 @@ func (s *Server) startSpace(founded bool) error {
 	if !s.Sealed {
 		own.Identity, own.Aggregates = k.identityOf(0), true
 	}
-	return s.startNode(space, own, store, "")
+	return s.startNode(own, store, "")
 }
 
 // startNode runs the server's node, and then lets the routes use it.
-func (s *Server) startNode(space *space, own *setup.Setup, store, firstServer string) error {
+func (s *Server) startNode(own *setup.Setup, store, firstServer string) error {
 	n, err := s.openNode(own, store, firstServer)
 	if err != nil {
 		return err
 	}
-	s.space, s.node, s.nodeIsBeacon = space, n, own.Beacon
+	s.node, s.nodeIsBeacon = n, own.Beacon
 	close(s.ready)
 	go s.watchStalls()
 	return nil
@@ -256,6 +292,7 @@ func (s *Server) openNode(own *setup.Setup, store, firstServer string) (*native.
 	if !own.Beacon && !s.options.NoBeacon {
 		o.UDP = netip.AddrPortFrom(o.UDP.Addr(), 0) // the beacon has the fixed port
 	}
+	o.Port = s.port
 	own.Files = s.options.Files.WithDefaults()
 	o.Setup, o.Store, o.Backups = own, filepath.Join(s.options.Data, store), own.Beacon
 	o.Server, o.Servers = firstServer, []setup.Server{{Service: s.service, URL: s.LocalURL}}
@@ -277,6 +314,19 @@ func (s *Server) isReady() bool {
 		return true
 	default:
 		return false
+	}
+}
+
+// isRunning reports whether the node is ready and has not stopped. One that has stopped knows no roles.
+func (s *Server) isRunning() bool {
+	if !s.isReady() {
+		return false
+	}
+	select {
+	case <-s.node.Done():
+		return false
+	default:
+		return true
 	}
 }
 
@@ -318,8 +368,11 @@ func (s *Server) Wait(ctx context.Context) error {
 	}
 }
 
-// fail ends Wait, unless an earlier error does.
+// fail ends Wait, unless an earlier error does. Nobody waits for a founded space, which logs the error.
 func (s *Server) fail(err error) {
+	if s.parent != nil && !errors.Is(err, native.ErrClosed) {
+		s.options.log("it has stopped until the server's next start: " + err.Error())
+	}
 	select {
 	case s.failed <- err:
 	default:
@@ -337,7 +390,13 @@ func (s *Server) onClose(closer func() error) {
 	s.closers = append(s.closers, closer)
 }
 
-// Close stops the node and the server, and releases the data folder.
+func (s *Server) isClosed() bool {
+	s.closing.Lock()
+	defer s.closing.Unlock()
+	return s.closed
+}
+
+// Close stops the nodes and the server, and releases the data folder.
 func (s *Server) Close() (err error) {
 	s.closing.Lock()
 	closers := s.closers

@@ -15,13 +15,16 @@ import (
 type members struct{ *Server }
 
 func (m members) Holds(id op.SpaceID) error {
+	running := m.isRunning()
 	switch {
-	case m.isReady() && id == m.space.id:
+	case running && id == m.space.id:
 		return nil
-	case m.isReady() || m.AwaitsOwner:
+	case m.keys == nil && !m.knowsAll.Load():
+		return errors.New("the first server may have that space")
+	case running || m.AwaitsOwner && !m.isReady():
 		return &server.Refusal{Why: "this server runs another space"}
 	}
-	return errors.New("the server is starting")
+	return errors.New("the space is starting, or has stopped")
 }
 
 func (m members) Role(identity op.Key) op.Role { return m.roles.get(identity, m.node.Roles) }

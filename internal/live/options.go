@@ -12,7 +12,6 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"golang.org/x/net/idna"
 
@@ -47,13 +46,15 @@ type Options struct {
 	TLSCert, TLSKey string   // PEM files
 	Relay           string   // the [IP]:PORT of a TURN relay, if there is to be one
 
-	// Of a space that is founded. For one that exists, they must be zero or agree with it.
+	Spaces SpaceLimits // a further server uses only their Files
+
+	// Of a first space that is founded. For one that exists, they must be zero or agree with it.
 	Name       string   // DefaultName if empty
 	Sealed     bool     // the first user of the admin link founds it, and owns it
 	Quota      uint64   // see op.Charter
 	BeaconURLs []string // of further servers; their number is fixed
 
-	NoBeacon   bool // the first beacon runs elsewhere
+	NoBeacon   bool // the first space's first beacon runs elsewhere
 	NewLinks   bool // replace the invitation links
 	RenewQuota bool // begin an epoch, in a space that the server owns
 
@@ -70,10 +71,7 @@ type Options struct {
 // DefaultName is the name of a space that was given none.
 const DefaultName = "LifeGraph"
 
-const (
-	maxNameBytes = 100
-	minQuota     = 10_000 // less would not hold a few messages, and cannot be changed
-)
+const minQuota = 10_000 // less would not hold a few messages, and cannot be changed
 
 func (o *NodeOptions) log(line string) {
 	if o.Log != nil {
@@ -122,8 +120,8 @@ func parsePort(flag, text string) (netip.AddrPort, error) {
 // checkSpace checks the options that only the first server has, and brings the beacons' URLs into the form of origins.
 func (o *Options) checkSpace() error {
 	switch {
-	case len(o.Name) > maxNameBytes || !utf8.ValidString(o.Name) || strings.ContainsFunc(o.Name, unicode.IsControl):
-		return fmt.Errorf("--name must be one line of text, of at most %d bytes", maxNameBytes)
+	case !setup.IsName(o.Name):
+		return fmt.Errorf("--name must be one line of text, of at most %d bytes", setup.MaxNameBytes)
 	case o.Quota != 0 && o.Quota < minQuota:
 		return fmt.Errorf("--quota %d bytes would not hold a few messages: write a size such as 50MB", o.Quota)
 	case o.Sealed && o.Gun:
@@ -141,7 +139,7 @@ func (o *Options) checkSpace() error {
 	if len(slices.Compact(slices.Sorted(slices.Values(origins)))) < len(origins) {
 		return errors.New("--beacon-url names one server twice")
 	}
-	return nil
+	return o.Spaces.check()
 }
 
 var errSealedGun = errors.New("--gun would hand out the plaintext of a sealed space: use another --data folder, without --sealed")

@@ -99,10 +99,11 @@ func (s *Server) mayRelay(user string) bool {
 		return true
 	}
 	identity, err := hex.DecodeString(user)
-	if err != nil || len(identity) != len(op.Key{}) || !s.isReady() {
+	if err != nil || len(identity) != len(op.Key{}) {
 		return false
 	}
-	return s.roles.get(op.Key(identity), s.node.Roles) != op.None
+	hasRole := func(in *Server) bool { return in.isReady() && members{in}.Role(op.Key(identity)) != op.None }
+	return hasRole(s) || slices.ContainsFunc(s.foundedServers(), hasRole)
 }
 
 // roleCacheAge bounds how often packets can make the node list its roles: the relay asks before it checks a password.

@@ -5,6 +5,7 @@ package live
 import (
 	"crypto/ed25519"
 	"crypto/hmac"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -36,6 +37,12 @@ func beaconOf(server int) step.Addr { return serviceOf(server) + 1 }
 // secret is a seed from which keys derive.
 type secret []byte
 
+func newSecret() secret {
+	s := make(secret, 32)
+	rand.Read(s)
+	return s
+}
+
 // derive returns 32 secret bytes for a purpose.
 func (s secret) derive(purpose string) []byte {
 	mac := hmac.New(sha256.New, s)
@@ -52,17 +59,18 @@ type space struct {
 	op.Founding
 	id      op.SpaceID
 	genesis []byte
+	kind    setup.Kind
 	issuer  secret         // from which the issuer's key and the addresses derive
 	servers []setup.Server // nil if there is only one
 }
 
-func newSpace(genesis []byte, issuer secret, servers []setup.Server) (*space, error) {
+func newSpace(genesis []byte, kind setup.Kind, issuer secret, servers []setup.Server) (*space, error) {
 	first, err := setup.OpenGenesis(genesis)
 	if err != nil {
 		return nil, err
 	}
 	founding, _ := op.FoundingOf(first.Args) // OpenGenesis has checked them
-	return &space{Founding: founding, id: op.SpaceOf(first.Args), genesis: genesis, issuer: issuer, servers: servers}, nil
+	return &space{Founding: founding, id: op.SpaceOf(first.Args), genesis: genesis, kind: kind, issuer: issuer, servers: servers}, nil
 }
 
 func (s *space) beacons() []step.Addr {
@@ -86,6 +94,6 @@ func (s *space) admission(addr step.Addr, key op.Key, iceServers []string) setup
 	return setup.Admission{
 		Name: s.Name, Space: s.id[:], Genesis: s.genesis, Beacons: s.beacons(), Address: addr,
 		Certificate: overlay.Certify(issuer, addr, key), Issuer: public[:], ICEServers: append([]string{}, iceServers...),
-		Servers: s.servers, Quota: s.Quota,
+		Servers: s.servers, Quota: s.Quota, Kind: s.kind,
 	}
 }

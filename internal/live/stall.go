@@ -56,12 +56,19 @@ func diagnoseStall(f native.Finality, h health, lostVotes, sealed bool) *stall {
 	return &stall{"too-few-votes", "too few beacons vote", "check that all run and have disk space; if most were restored or wiped, " + force}
 }
 
-// serveStall tells a page whether checkpoints have stalled. A newcomer has no node to ask, and a member's knows it only once work
-// has waited. Unlike the rest of the health, the space's pages on other origins may read this.
+// serveStall tells a page whether checkpoints have stalled, in the founded space that the query names or else in the first.
+// A newcomer has no node to ask, and a member's knows it only once work has waited.
+// Unlike the rest of the health, the space's pages on other origins may read this.
 func (s *Server) serveStall(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTimeout)
 	defer cancel()
-	h, _ := s.checkHealth(ctx)
+	asked := s
+	for _, f := range s.foundedServers() {
+		if f.space.id.String() == r.URL.Query().Get("space") {
+			asked = f
+		}
+	}
+	h, _ := asked.checkHealth(ctx)
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	json.NewEncoder(w).Encode(struct { // it fails only if the client has gone
@@ -96,7 +103,7 @@ func StallAfterRestore(data string) (warning, cure string) {
 	if err != nil || !exists(filepath.Join(data, beaconStore)) {
 		return "", ""
 	}
-	space, err := newSpace(k.Genesis, nil, k.Servers)
+	space, err := k.space(k.Servers)
 	if err != nil {
 		return "", ""
 	}

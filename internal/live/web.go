@@ -18,6 +18,7 @@ import (
 
 	"golang.org/x/net/netutil"
 
+	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/server"
 )
 
@@ -74,7 +75,24 @@ func (s *Server) listen() (*web, error) {
 	if public != nil {
 		s.URL, s.Loopback = public.String(), s.Loopback && isLoopback(public.Hostname())
 	}
+	err = s.openPort()
+	if err != nil {
+		return nil, err
+	}
 	return w, s.startRelay()
+}
+
+// openPort takes the UDP port, if that is fixed.
+func (s *Server) openPort() error {
+	o, err := s.options.nodeOptions(s.Loopback)
+	if err != nil || o.UDP.Port() == 0 {
+		return err
+	}
+	s.port, err = native.OpenPort(&o)
+	if err == nil {
+		s.onClose(s.port.Close)
+	}
+	return err
 }
 
 func (o *Options) configureWeb(c *server.Config) (err error) {
@@ -113,13 +131,15 @@ func (s *Server) listenTCP(address string) (net.Listener, error) {
 // serve starts the routes. The space's other servers serve the page too, so their origins are allowed.
 func (s *Server) serve(w *web, issuer secret, otherServers []string) {
 	c := w.config
-	c.Issuer, c.Admit, c.Space = issuer.publicKey("issuer"), s.admit, members{s}
-	c.Charter = charter{s}
+	c.Hosted, c.Admit, c.Found = s.hosted(issuer), s.admit, s.foundAnother
 	if s.keys != nil {
-		c.FirstStart = s.grantFirstStart
+		c.Founded = s.keysForFollower
 	}
 	c.Pages, c.AnyPage = slices.Concat(c.Pages, otherServers), s.Sealed
 	s.routes = server.New(c)
+	for _, f := range s.foundedServers() {
+		s.routes.Host(f.space.id, f.hosted(f.space.issuer))
+	}
 	s.routes.Handle("GET "+healthPath, http.HandlerFunc(s.health))
 	s.routes.Share(stallPath, s.serveStall)
 	h := s.routes.HTTP()

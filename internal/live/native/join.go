@@ -44,12 +44,27 @@ func Found(ctx context.Context, server, token string, owner ed25519.PrivateKey, 
 		return nil, err
 	}
 	request := setup.JoinRequest{Token: token, Identity: owner.Public().(ed25519.PublicKey), AddressKey: addressKey}
+	return takeOffer(ctx, server, "/join", &request, &request.Genesis, owner, addressSeed)
+}
+
+// FoundAnother founds a sealed space on a server where its owner is a member of another, and returns the setup of the owner's node.
+func FoundAnother(ctx context.Context, server string, memberOf []byte, owner ed25519.PrivateKey, addressSeed []byte, name string, kind setup.Kind) (*setup.Setup, error) {
+	addressKey, err := publicKeyOf(addressSeed)
+	if err != nil {
+		return nil, err
+	}
+	request := setup.FoundRequest{Member: setup.NewMember(owner, memberOf, addressKey), Name: name, Kind: kind}
+	return takeOffer(ctx, server, setup.FoundPath, &request, &request.Genesis, owner, addressSeed)
+}
+
+// takeOffer posts a request, and if that gets an offer, posts it again with its field genesis set. It then enters the space.
+func takeOffer(ctx context.Context, server, path string, request any, genesis *[]byte, owner ed25519.PrivateKey, addressSeed []byte) (*setup.Setup, error) {
 	var next setup.Pending
-	_, err = Post(ctx, server, "/join", request, &next)
+	_, err := Post(ctx, server, path, request, &next)
 	if err == nil && next.Offer != nil {
-		request.Genesis, err = next.Offer.Genesis(owner.Seed(), op.SharedHistory)
+		*genesis, err = next.Offer.Genesis(owner.Seed(), op.SharedHistory)
 		if err == nil {
-			_, err = Post(ctx, server, "/join", request, &next)
+			_, err = Post(ctx, server, path, request, &next)
 		}
 	}
 	if err != nil {

@@ -34,6 +34,7 @@ type Options struct {
 	Servers []setup.Server // likewise, of any service
 
 	UDP      netip.AddrPort  // without an address, all interfaces; without a port, one for each connection
+	Port     *Port           // the port in UDP, if the caller has opened it
 	Loopback bool            // without an address in UDP, offer peers only 127.0.0.1
 	PublicIP netip.Addr      // is offered too, for a host behind a NAT that keeps ports
 	Relay    func() []string // returns further ICE servers for a connection; may be nil

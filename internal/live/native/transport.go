@@ -3,6 +3,7 @@
 package native
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -34,7 +35,7 @@ type transport struct {
 	// ephemeral gives each connection a port of its own. It differs from api only with a fixed port, where two connections
 	// between the same two beacons could not be told apart.
 	ephemeral *webrtc.API
-	fixedPort io.Closer // or nil
+	ownPort   *Port // or nil
 
 	iceServers []webrtc.ICEServer
 	iceWarned  bool // of a server that gave no candidate
@@ -47,31 +48,52 @@ func (t *transport) open(o *Options) (err error) {
 			return err
 		}
 	}
-	at := o.UDP
-	if o.Loopback && !at.Addr().IsValid() {
-		at = netip.AddrPortFrom(netip.AddrFrom4([4]byte{127, 0, 0, 1}), at.Port())
-	}
+	at := o.udp()
 	t.ephemeral, err = newWebRTC(at.Addr(), o.PublicIP, nil)
 	t.api = t.ephemeral
 	if err != nil || at.Port() == 0 {
 		return err
 	}
-	silent := &logging.DefaultLoggerFactory{Writer: io.Discard}
-	mux, err := ice.NewMultiUDPMuxFromPort(int(at.Port()),
-		ice.UDPMuxFromPortWithLoopback(), ice.UDPMuxFromPortWithIPFilter(offered(at.Addr())), ice.UDPMuxFromPortWithLogger(silent.NewLogger("ice")))
-	if err != nil {
-		return fmt.Errorf("UDP port %d cannot be used: %w", at.Port(), err)
+	if o.Port == nil {
+		t.ownPort, err = OpenPort(o)
 	}
-	t.fixedPort = mux
-	t.api, err = newWebRTC(at.Addr(), o.PublicIP, mux)
+	if err != nil {
+		return err
+	}
+	t.api, err = newWebRTC(at.Addr(), o.PublicIP, cmp.Or(o.Port, t.ownPort).mux)
 	return err
 }
 
 func (t *transport) close() {
-	if t.fixedPort != nil {
-		t.fixedPort.Close()
+	if t.ownPort != nil {
+		t.ownPort.Close()
 	}
 }
+
+func (o *Options) udp() netip.AddrPort {
+	if o.Loopback && !o.UDP.Addr().IsValid() {
+		return netip.AddrPortFrom(netip.AddrFrom4([4]byte{127, 0, 0, 1}), o.UDP.Port())
+	}
+	return o.UDP
+}
+
+// Port is a fixed UDP port. Several nodes can share one, since it assigns packets to connections and not to nodes.
+type Port struct{ mux ice.UDPMux }
+
+// OpenPort takes the port that the options name, which must not be 0.
+func OpenPort(o *Options) (*Port, error) {
+	at := o.udp()
+	silent := &logging.DefaultLoggerFactory{Writer: io.Discard}
+	mux, err := ice.NewMultiUDPMuxFromPort(int(at.Port()),
+		ice.UDPMuxFromPortWithLoopback(), ice.UDPMuxFromPortWithIPFilter(offered(at.Addr())), ice.UDPMuxFromPortWithLogger(silent.NewLogger("ice")))
+	if err != nil {
+		return nil, fmt.Errorf("UDP port %d cannot be used: %w", at.Port(), err)
+	}
+	return &Port{mux}, nil
+}
+
+// Close releases the port.
+func (p *Port) Close() error { return p.mux.Close() }
 
 // offered returns the filter of the local addresses that peers get: one, or else all that a peer can name.
 func offered(only netip.Addr) func(net.IP) bool {

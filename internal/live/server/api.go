@@ -80,7 +80,7 @@ func (s *Server) serveJSON(w http.ResponseWriter, r *http.Request, limit int64, 
 	}
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
-	defer context.AfterFunc(s.hub.ctx, cancel)() // so that no request that waits delays a shutdown
+	defer context.AfterFunc(s.ctx, cancel)() // so that no request that waits delays a shutdown
 	result, err := serve(&call{ctx, r, body})
 	switch {
 	case err == nil:
@@ -94,7 +94,7 @@ func (s *Server) serveJSON(w http.ResponseWriter, r *http.Request, limit int64, 
 	case errors.Is(err, errBusy):
 		refuse(w, http.StatusTooManyRequests, err.Error())
 	default:
-		refuse(w, http.StatusServiceUnavailable, "the server cannot grant a role now: try again later")
+		refuse(w, http.StatusServiceUnavailable, "the server cannot do that now: try again later")
 	}
 }
 

@@ -34,7 +34,7 @@ func certified(issuer byte, addr step.Addr) *setup.Setup {
 
 // newServer returns a server that admits the token "good", and fails on "broken".
 func newServer(t testing.TB, change func(*Config)) *Server {
-	c := Config{Issuer: op.KeyOf(keyOf(issuerSeed)), Limits: DefaultLimits()}
+	c := Config{Hosted: Hosted{Issuer: op.KeyOf(keyOf(issuerSeed))}, Limits: DefaultLimits()}
 	c.Limits.Timeout = time.Minute
 	c.Admit = func(_ context.Context, r *setup.JoinRequest) (*setup.Admission, error) {
 		switch r.Token {

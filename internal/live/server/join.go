@@ -34,5 +34,5 @@ func (s *Server) firstStart(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.config.FirstStart(c.ctx, &r)
+	return s.spaceWith(r.Space).FirstStart(c.ctx, &r)
 }

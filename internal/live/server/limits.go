@@ -40,9 +40,10 @@ func DefaultLimits() Limits {
 
 const (
 	maxHeaderBytes = 16 << 10
-	maxJoinBytes   = 4 << 10 // of a request's body
-	maxWhyBytes    = 300     // of the reason for a refusal
-	maxSources     = 1 << 14 // whose rates are remembered
+	maxJoinBytes   = 4 << 10  // of a request's body
+	maxListBytes   = 16 << 10 // of one that names several spaces
+	maxWhyBytes    = 300      // of the reason for a refusal
+	maxSources     = 1 << 14  // whose rates are remembered
 
 	applicationLifetime = 90 * time.Second // since its last request; a background tab may wake only once a minute
 	awaitPoll           = 200 * time.Millisecond

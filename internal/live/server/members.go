@@ -21,23 +21,26 @@ type Space interface {
 	Role(op.Key) op.Role
 	// Operations returns how many the server has.
 	Operations() int
+	// Changes returns with how many of them users other than the reader have changed the graph.
+	Changes(reader op.Key) int
 	// Admission returns the admission of a node whose user has a role.
 	Admission(*setup.Member) *setup.Admission
 	// Decide grants a role or returns a *Refusal, if the server can decide on an application itself. Otherwise it does nothing.
 	Decide(context.Context, *setup.Application) error
 }
 
-// checkMember verifies a proof, and returns its identity's role.
-func (s *Server) checkMember(m *setup.Member) (op.Role, error) {
+// checkMember verifies a proof, and returns its space and its identity's role there.
+func (s *Server) checkMember(m *setup.Member) (*hosted, op.Role, error) {
 	err := m.Check()
 	if err != nil {
-		return op.None, malformed{err}
+		return nil, op.None, malformed{err}
 	}
-	err = s.config.Space.Holds(op.SpaceID(m.Space))
+	h := s.spaceWith(m.Space)
+	err = h.Space.Holds(op.SpaceID(m.Space))
 	if err != nil {
-		return op.None, err
+		return nil, op.None, err
 	}
-	return s.config.Space.Role(op.Key(m.Identity)), nil
+	return h, h.Space.Role(op.Key(m.Identity)), nil
 }
 
 const memberFields = "space, identity, address_key and signature"
@@ -52,21 +55,21 @@ func (s *Server) admission(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	role, err := s.checkMember(&r.Member)
+	h, role, err := s.checkMember(&r.Member)
 	if err == nil && role == op.None {
-		err = s.apply(c, &r)
+		err = s.apply(c, h, &r)
 	}
 	if err != nil {
 		return nil, err
 	}
-	admission := s.config.Space.Admission(&r.Member)
-	s.tabs.note(admission.Address, tab{op.Key(r.Identity), r.KnowsCharter < op.CharterV3.Number(), time.Now()})
+	admission := h.Space.Admission(&r.Member)
+	h.tabs.note(admission.Address, tab{op.Key(r.Identity), r.KnowsCharter < op.CharterV3.Number(), time.Now()})
 	return admission, nil
 }
 
 // apply returns nil once the applicant has a role.
-func (s *Server) apply(c *call, r *setup.AdmissionRequest) error {
-	a, space := r.Application, s.config.Space
+func (s *Server) apply(c *call, h *hosted, r *setup.AdmissionRequest) error {
+	a, space := r.Application, h.Space
 	if a == nil {
 		return errNoRole
 	}
@@ -85,19 +88,19 @@ func (s *Server) apply(c *call, r *setup.AdmissionRequest) error {
 	if hasRole() {
 		return nil
 	}
-	if !s.mailbox.put(a, sourceOf(c.http), time.Now()) {
+	if !h.mailbox.put(a, sourceOf(c.http), time.Now()) {
 		return errBusy
 	}
 	if r.Wait {
-		s.await(c.ctx, func() bool { return hasRole() || s.mailbox.refusal(a) != "" })
+		s.await(c.ctx, func() bool { return hasRole() || h.mailbox.refusal(a) != "" })
 	}
-	why := s.mailbox.refusal(a)
+	why := h.mailbox.refusal(a)
 	switch {
 	case hasRole():
-		s.mailbox.remove(a)
+		h.mailbox.remove(a)
 		return nil
 	case why != "":
-		s.mailbox.remove(a)
+		h.mailbox.remove(a)
 		return &Refusal{why}
 	}
 	return &Pending{}
@@ -111,7 +114,7 @@ func (s *Server) applicants(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	role, err := s.checkMember(&r.Member)
+	h, role, err := s.checkMember(&r.Member)
 	if err != nil {
 		return nil, err
 	}
@@ -123,14 +126,14 @@ func (s *Server) applicants(c *call) (any, error) {
 		if a.Device {
 			mayDecide = slices.ContainsFunc(r.DeviceKeys, func(key []byte) bool { return bytes.Equal(key, a.Key) })
 		}
-		return !mayDecide || s.config.Space.Role(op.Key(a.Identity)) != op.None
+		return !mayDecide || h.Space.Role(op.Key(a.Identity)) != op.None
 	}
 	var found setup.Applicants
 	s.await(c.ctx, func() bool {
-		found.Applications = slices.DeleteFunc(s.mailbox.undecided(time.Now()), notTheCallers)
+		found.Applications = slices.DeleteFunc(h.mailbox.undecided(time.Now()), notTheCallers)
 		return len(found.Applications) > 0
 	})
-	found.Operations = s.config.Space.Operations()
+	found.Operations = h.Space.Operations()
 	return found, nil
 }
 
@@ -141,7 +144,7 @@ func (s *Server) refusal(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	role, err := s.checkMember(&r.Member)
+	h, role, err := s.checkMember(&r.Member)
 	switch {
 	case err != nil:
 		return nil, err
@@ -150,7 +153,7 @@ func (s *Server) refusal(c *call) (any, error) {
 	case role == op.None || role < op.Admin && !r.Application.Device:
 		return nil, &Refusal{"only an admin can refuse an invitation"}
 	}
-	s.mailbox.refuse(&r.Application, r.Why)
+	h.mailbox.refuse(&r.Application, r.Why)
 	return struct{}{}, nil
 }
 

@@ -31,6 +31,7 @@ type fakeSpace struct{}
 
 func (fakeSpace) Holds(op.SpaceID) error                           { return nil }
 func (fakeSpace) Operations() int                                  { return 7 }
+func (fakeSpace) Changes(op.Key) int                               { return 3 }
 func (fakeSpace) Admission(*setup.Member) *setup.Admission         { return &setup.Admission{Name: "admitted"} }
 func (fakeSpace) Decide(context.Context, *setup.Application) error { return nil }
 func (fakeSpace) Role(k op.Key) op.Role {

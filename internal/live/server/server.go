@@ -1,7 +1,7 @@
 //go:build !wasm
 
-// Package server is the HTTP side of a live space: the page's files, joining, the applications that wait for a member, and the
-// signaling service. It stores nothing.
+// Package server is the HTTP side of live spaces: the page's files, joining, the applications that wait for a member, and the
+// signaling services. It stores nothing.
 package server
 
 import (
@@ -13,6 +13,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
@@ -25,7 +26,6 @@ type Config struct {
 	Assets *Assets  // nil serves no page
 	Names  []string // the host names that requests may use, besides localhost and IP addresses
 	Public *url.URL // where a reverse proxy offers the server, or nil
-	Issuer op.Key   // of the addresses that may use the signaling service
 
 	Origins map[string][]string // by path: the foreign origins that may use it
 
@@ -33,14 +33,14 @@ type Config struct {
 	Pages   []string
 	AnyPage bool
 
-	Space   Space   // nil serves no route of members
-	Charter Charter // nil serves no route of upgrades, which need Space too
+	Hosted // the first space
 
 	// Admit checks a well-formed request's token and grants its role. A *Refusal or a *Pending goes to the client as it is.
 	Admit func(context.Context, *setup.JoinRequest) (*setup.Admission, error)
 
-	// FirstStart serves the route of further beacons. It may be nil.
-	FirstStart func(context.Context, *setup.FirstStartRequest) (*setup.FirstStart, error)
+	// Found takes a member's well-formed request for a space, and Founded a further server's for the keys of those. Each may be nil.
+	Found   func(*setup.FoundRequest) (setup.Pending, error)
+	Founded func(*setup.FoundedRequest) (setup.Founded, error)
 
 	Limits Limits // the zero value means DefaultLimits
 }
@@ -50,13 +50,15 @@ type Config struct {
 type Server struct {
 	config     Config
 	mux        *http.ServeMux
-	hub        *hub
+	ctx        context.Context // ends at Close
+	cancel     context.CancelFunc
 	joins      *sourceRates
 	handshakes *sourceRates
 	sockets    *quota
-	mailbox    *mailbox
-	tabs       tabs
 	shared     map[string]bool // the paths that pages of other hosts may use
+
+	hosting sync.Mutex
+	spaces  []*hosted // it only grows
 }
 
 // contentPolicy lets the page run its own scripts, WebAssembly and workers, and load nothing from elsewhere. It may connect
@@ -73,12 +75,13 @@ func New(c Config) *Server {
 		c.Limits = DefaultLimits()
 	}
 	s := &Server{
-		config: c, mux: http.NewServeMux(), hub: newHub(),
+		config: c, mux: http.NewServeMux(),
 		joins: newSourceRates(c.Limits.Joins), handshakes: newSourceRates(c.Limits.Handshakes),
 		sockets: newQuota(c.Limits.Sockets, c.Limits.SocketsPerSource),
-		mailbox: &mailbox{limit: c.Limits.Applications, perSource: c.Limits.ApplicationsPerSource},
 		shared:  map[string]bool{signaling.Path: true},
 	}
+	s.ctx, s.cancel = context.WithCancel(context.Background())
+	s.Host(op.SpaceID{}, c.Hosted)
 	s.handleJSON("/join", maxJoinBytes, s.join)
 	if c.FirstStart != nil {
 		s.handleJSON(setup.FirstStartPath, maxJoinBytes, s.firstStart)
@@ -87,6 +90,13 @@ func New(c Config) *Server {
 		s.handleJSON("/admission", maxJoinBytes, s.admission)
 		s.handleJSON("/applicants", maxJoinBytes, s.applicants)
 		s.handleJSON("/refusal", maxJoinBytes, s.refusal)
+		s.handleJSON(setup.ActivityPath, maxListBytes, s.activity)
+	}
+	if c.Found != nil {
+		s.handleJSON(setup.FoundPath, maxJoinBytes, s.found)
+	}
+	if c.Founded != nil {
+		s.handleJSON(setup.FoundedPath, maxListBytes, s.founded)
 	}
 	if c.Charter != nil {
 		s.handleJSON(setup.ReleasesPath, maxJoinBytes, s.releases)
@@ -113,8 +123,8 @@ func (s *Server) HTTP() *http.Server {
 	return &http.Server{Handler: s, ReadTimeout: s.config.Limits.Timeout, IdleTimeout: time.Minute, MaxHeaderBytes: maxHeaderBytes}
 }
 
-// Close disconnects the signaling service's clients, which http.Server does not.
-func (s *Server) Close() { s.hub.close() }
+// Close disconnects the signaling services' clients, which http.Server does not.
+func (s *Server) Close() { s.cancel() }
 
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := w.Header()

@@ -10,11 +10,12 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/signaling"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// signal serves one client of the signaling service until its connection ends.
+// signal serves one client until its connection ends. The issuer of its address says which space's service it gets.
 func (s *Server) signal(w http.ResponseWriter, r *http.Request) {
 	source, limits := sourceOf(r), &s.config.Limits
 	if !s.handshakes.allow(source, time.Now()) || !s.sockets.acquire(source) {
@@ -22,21 +23,27 @@ func (s *Server) signal(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer s.sockets.release(source)
-	handshake, cancel := context.WithTimeout(s.hub.ctx, limits.Timeout)
-	socket, addr, err := signaling.Accept(handshake, w, r, s.config.Issuer)
+	spaces := s.allSpaces()
+	var issuers []op.Key
+	for _, h := range spaces {
+		issuers = append(issuers, h.Issuer)
+	}
+	handshake, cancel := context.WithTimeout(s.ctx, limits.Timeout)
+	socket, client, err := signaling.Accept(handshake, w, r, issuers)
 	if cancel(); err != nil {
 		return
 	}
-	conn := s.hub.connect(socket, addr)
+	hub := spaces[client.Issuer].hub
+	conn := hub.connect(socket, client.Address)
 	var writer sync.WaitGroup
-	writer.Go(func() { socket.Flush(func() { s.hub.deliver(conn, &step.Drained{Conn: conn}) }) })
+	writer.Go(func() { socket.Flush(func() { hub.deliver(conn, &step.Drained{Conn: conn}) }) })
 	defer writer.Wait()
-	defer s.hub.deliver(conn, &step.ConnDown{Conn: conn, Reason: step.Closed})
+	defer hub.deliver(conn, &step.ConnDown{Conn: conn, Reason: step.Closed})
 	defer socket.Close()
 
 	messages, bytes := limits.Messages.limiter(), limits.Bytes.limiter()
 	for {
-		b, err := socket.Read(s.hub.ctx)
+		b, err := socket.Read(s.ctx)
 		if err != nil {
 			return
 		}
@@ -44,15 +51,14 @@ func (s *Server) signal(w http.ResponseWriter, r *http.Request) {
 			socket.Refuse("too many messages")
 			return
 		}
-		s.hub.deliver(conn, &step.Packet{Conn: conn, Bytes: b})
+		hub.deliver(conn, &step.Packet{Conn: conn, Bytes: b})
 	}
 }
 
 // hub drives the signaling service that the simulator runs. The service limits what it queues for a client, and
 // disconnects one that is silent or sends anything but signaling.
 type hub struct {
-	ctx   context.Context
-	close context.CancelFunc
+	ctx context.Context // ends when the server closes
 
 	mu      sync.Mutex
 	service overlay.Service
@@ -62,9 +68,8 @@ type hub struct {
 	sockets map[step.Conn]*signaling.Conn // those that the service knows
 }
 
-func newHub() *hub {
-	h := &hub{booted: time.Now(), sockets: map[step.Conn]*signaling.Conn{}}
-	h.ctx, h.close = context.WithCancel(context.Background())
+func newHub(ctx context.Context) *hub {
+	h := &hub{ctx: ctx, booted: time.Now(), sockets: map[step.Conn]*signaling.Conn{}}
 	boot := &step.Boot{Life: 1}
 	rand.Read(boot.Entropy[:])
 	h.mu.Lock()

@@ -68,33 +68,33 @@ func (t *tabs) older(nodes []step.Addr, now time.Time) (identities []op.Key) {
 	return slices.Compact(identities)
 }
 
-// roleOfCaller decodes a body that is a member's proof, and returns the role.
-func (s *Server) roleOfCaller(c *call) (op.Role, error) {
+// roleOfCaller decodes a body that is a member's proof, and returns its space and the role.
+func (s *Server) roleOfCaller(c *call) (*hosted, op.Role, error) {
 	var m setup.Member
 	err := c.decode(&m, memberFields)
 	if err != nil {
-		return op.None, err
+		return nil, op.None, err
 	}
-	role, err := s.checkMember(&m)
+	h, role, err := s.checkMember(&m)
 	if err == nil && role == op.None {
 		err = errNoRole
 	}
-	return role, err
+	return h, role, err
 }
 
 // releases serves POST /releases.
 func (s *Server) releases(c *call) (any, error) {
-	role, err := s.roleOfCaller(c)
+	h, role, err := s.roleOfCaller(c)
 	if err != nil {
 		return nil, err
 	}
-	version, olderPeers, err := s.config.Charter.Version(c.ctx)
+	version, olderPeers, err := h.Charter.Version(c.ctx)
 	if err != nil {
 		return nil, err
 	}
 	reply := setup.Releases{Charter: version, Older: [][]byte{}}
-	for _, identity := range s.tabs.older(olderPeers, time.Now()) {
-		if role >= op.Admin && s.config.Space.Role(identity) != op.None {
+	for _, identity := range h.tabs.older(olderPeers, time.Now()) {
+		if role >= op.Admin && h.Space.Role(identity) != op.None {
 			reply.Older = append(reply.Older, identity[:])
 		}
 	}
@@ -103,12 +103,12 @@ func (s *Server) releases(c *call) (any, error) {
 
 // upgrade serves POST /upgrade. The server owns a plain space, and its admins decide for it.
 func (s *Server) upgrade(c *call) (any, error) {
-	role, err := s.roleOfCaller(c)
+	h, role, err := s.roleOfCaller(c)
 	switch {
 	case err != nil:
 		return nil, err
 	case role < op.Admin:
 		return nil, &Refusal{"only an admin can have the server upgrade the space"}
 	}
-	return s.config.Charter.Upgrade(c.ctx)
+	return h.Charter.Upgrade(c.ctx)
 }

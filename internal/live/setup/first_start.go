@@ -9,6 +9,8 @@ const FirstStartPath = "/first-start"
 type FirstStartRequest struct {
 	Beacon step.Addr `json:"beacon"`
 	Proof  []byte    `json:"proof"` // derived from the seed of its identity
+
+	Space []byte `json:"space,omitempty"` // the first space if it is missing
 }
 
 // FirstStart is the response to a FirstStartRequest.

@@ -7,6 +7,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/rights"
@@ -20,6 +23,14 @@ type Offer struct {
 	Timekeepers [][]byte `json:"timekeepers"`
 	Quota       uint64   `json:"quota,omitempty"`
 	Voters      []Voter  `json:"voters,omitempty"` // an offer that v0.3 has stored has none, and keeps charter version 2
+}
+
+// MaxNameBytes limits the name of a space.
+const MaxNameBytes = 100
+
+// IsName reports whether a text is one line that is short enough to name a space.
+func IsName(text string) bool {
+	return len(text) <= MaxNameBytes && utf8.ValidString(text) && !strings.ContainsFunc(text, unicode.IsControl)
 }
 
 // Voter is a beacon that certifies checkpoints.

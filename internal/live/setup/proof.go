@@ -29,18 +29,19 @@ func (s *Setup) Proof(nonce []byte) []byte {
 	return slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(s.Address)), public[:], s.Certificate, signature)
 }
 
-// CheckProof returns the address that the sender of a proof holds.
-func CheckProof(issuer op.Key, nonce, proof []byte) (step.Addr, error) {
+// CheckProof returns the address that the sender of a proof holds, and the index of its issuer.
+func CheckProof(issuers []op.Key, nonce, proof []byte) (addr step.Addr, issuer int, err error) {
 	if len(proof) != ProofBytes {
-		return 0, fmt.Errorf("the proof has %d bytes, want %d", len(proof), ProofBytes)
+		return 0, 0, fmt.Errorf("the proof has %d bytes, want %d", len(proof), ProofBytes)
 	}
 	addr, key := step.Addr(binary.BigEndian.Uint32(proof)), op.Key(proof[4:36])
 	certificate, signature := proof[36:100], proof[100:]
-	if !overlay.Certified(issuer, addr, key, certificate) {
-		return 0, errors.New("this server did not issue the address")
+	issuer = slices.IndexFunc(issuers, func(k op.Key) bool { return overlay.Certified(k, addr, key, certificate) })
+	if issuer < 0 {
+		return 0, 0, errors.New("this server did not issue the address")
 	}
 	if !ed25519.Verify(key[:], slices.Concat([]byte(proofContext), nonce), signature) {
-		return 0, errors.New("the address key did not sign the nonce")
+		return 0, 0, errors.New("the address key did not sign the nonce")
 	}
-	return addr, nil
+	return addr, issuer, nil
 }

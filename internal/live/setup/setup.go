@@ -42,6 +42,7 @@ type Admission struct {
 	Servers []Server  `json:"servers,omitempty"` // all of them, if the space has more than one
 	From    step.Addr `json:"from,omitempty"`    // the service of the one that sent this, if that is not Service
 	Quota   uint64    `json:"quota,omitempty"`   // of the charter, for people
+	Kind    Kind      `json:"kind,omitempty"`    // of a space that a member has founded
 
 	Files FileLimits `json:"files,omitzero"` // of the server that sent this
 }

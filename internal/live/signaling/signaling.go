@@ -87,41 +87,47 @@ func (c *Conn) prove(ctx context.Context, s *setup.Setup) error {
 	return err
 }
 
-// Accept upgrades a request, and returns the address that the client proves before ctx ends. The caller must have checked
-// the request's origin. After an error the client has been answered.
-func Accept(ctx context.Context, w http.ResponseWriter, r *http.Request, issuer op.Key) (*Conn, step.Addr, error) {
+// Client is what a handshake has proven.
+type Client struct {
+	Address step.Addr
+	Issuer  int // the index of the one that has certified the address
+}
+
+// Accept upgrades a request, and returns what the client proves before ctx ends. The caller must have checked the request's
+// origin. After an error the client has been answered.
+func Accept(ctx context.Context, w http.ResponseWriter, r *http.Request, issuers []op.Key) (*Conn, Client, error) {
 	socket, err := websocket.Accept(w, r, &websocket.AcceptOptions{InsecureSkipVerify: true})
 	if err != nil {
-		return nil, 0, err
+		return nil, Client{}, err
 	}
 	socket.SetReadLimit(setup.ProofBytes)
 	c := newConn(socket)
-	addr, err := c.challenge(ctx, issuer)
+	client, err := c.challenge(ctx, issuers)
 	if err != nil {
 		socket.CloseNow()
-		return nil, 0, err
+		return nil, Client{}, err
 	}
 	socket.SetReadLimit(MaxMessage)
-	return c, addr, nil
+	return c, client, nil
 }
 
-func (c *Conn) challenge(ctx context.Context, issuer op.Key) (step.Addr, error) {
+func (c *Conn) challenge(ctx context.Context, issuers []op.Key) (Client, error) {
 	nonce := make([]byte, setup.NonceBytes)
 	rand.Read(nonce)
 	if err := c.socket.Write(ctx, websocket.MessageBinary, nonce); err != nil {
-		return 0, err
+		return Client{}, err
 	}
 	proof, err := c.Read(ctx)
 	if err != nil {
-		return 0, err
+		return Client{}, err
 	}
-	addr, err := setup.CheckProof(issuer, nonce, proof)
+	addr, issuer, err := setup.CheckProof(issuers, nonce, proof)
 	if err != nil {
 		c.Refuse(err.Error())
-		return 0, err
+		return Client{}, err
 	}
 	c.Send([]byte{welcome}) // it leaves once the caller has registered the client and calls Flush
-	return addr, nil
+	return Client{addr, issuer}, nil
 }
 
 // Read returns the next message. It closes the connection if ctx ends first.

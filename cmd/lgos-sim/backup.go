@@ -15,9 +15,9 @@ func newBackup() *cobra.Command {
 	var data string
 	cmd := &cobra.Command{
 		Use:   "backup FILE",
-		Short: "Save the data folder of a real space, also while it is served",
-		Long: `backup writes the keys and the beacon's store of a data folder to a new file. A running beacon gives
-it a consistent copy, and goes on serving. The file holds the server's secrets.`,
+		Short: "Save the data folder of real spaces, also while it is served",
+		Long: `backup writes the keys and the beacon's store of each space in a data folder to a new file. A running
+beacon gives it a consistent copy, and goes on serving. The file holds the server's secrets.`,
 		Example: "  lgos-sim backup team.backup",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -37,7 +37,7 @@ func newRestore() *cobra.Command {
 	var data string
 	cmd := &cobra.Command{
 		Use:   "restore FILE",
-		Short: "Make the data folder of a real space from a backup",
+		Short: "Make the data folder of real spaces from a backup",
 		Long: `restore makes a new data folder from a file that backup wrote. Its beacon then fetches what was
 written since from the tabs and the other beacons. Never run it beside the beacon that it replaces.`,
 		Example: "  lgos-sim restore team.backup --data restored",

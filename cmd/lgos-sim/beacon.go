@@ -23,6 +23,7 @@ that "lgos-sim live" wrote, which can neither grant a role nor read a sealed spa
 
 A further beacon, named by live's --beacon-url, has a folder such as beacon-2 in live's data folder.
 It needs --listen, since it also serves signaling and the page, and goes on if live is gone.
+It fetches the spaces that members found from live.
 
 The first beacon runs alone beside "lgos-sim live --no-beacon", and serves nothing.`,
 		Example: `  lgos-sim beacon --data lgos-data/beacon-2 --listen 127.0.0.1:8480

@@ -4,6 +4,7 @@ package live
 
 import (
 	"archive/tar"
+	"cmp"
 	"compress/gzip"
 	"errors"
 	"fmt"
@@ -21,10 +22,11 @@ import (
 )
 
 // A backup is a gzipped tar archive: first formatEntry, and then those of the key files and the beacon's store that the data
-// folder has. The other stores only hold copies.
+// folder has. The other stores only hold copies. In format 2 the same files of each founded space follow, under their paths.
 const (
 	formatEntry  = "lgos-backup"
-	backupFormat = "1\n"
+	backupFormat = "1\n" // is still written without founded spaces, so that earlier releases can restore it
+	spacesFormat = "2\n"
 
 	maxKeyFile = 1 << 20
 	maxStore   = 1 << 40
@@ -32,7 +34,8 @@ const (
 
 var keyFiles = []string{serverFile, beaconFile}
 
-// Backup writes a data folder to a new file, also while its server runs. It returns the names of the files that it has saved.
+// Backup writes a data folder to a new file, also while its server runs. It returns the names of the files that it has saved,
+// and spacesFolder if there are founded spaces.
 func Backup(data, path string) (saved []string, err error) {
 	_, err = os.Lstat(path)
 	if err == nil {
@@ -61,37 +64,68 @@ func Backup(data, path string) (saved []string, err error) {
 }
 
 func writeBackup(data string, archive *tar.Writer) (saved []string, err error) {
-	add := func(name string, size int64, content io.Reader) error {
-		err := archive.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600, ModTime: time.Now()})
+	err = checkKeyFiles(data)
+	if err != nil {
+		return nil, err
+	}
+	founded, err := FoundedFolders(data)
+	if err != nil {
+		return nil, err
+	}
+	format := backupFormat
+	if len(founded) > 0 {
+		format = spacesFormat
+	}
+	err = addEntry(archive, formatEntry, int64(len(format)), strings.NewReader(format))
+	if err != nil {
+		return nil, err
+	}
+	saved, err = addSpace(archive, data, ".")
+	if err != nil || len(founded) == 0 {
+		return saved, err
+	}
+	for _, folder := range founded {
+		err = checkKeyFiles(filepath.Join(data, folder))
 		if err == nil {
-			_, err = io.CopyN(archive, content, size)
+			_, err = addSpace(archive, data, folder)
 		}
 		if err != nil {
-			return fmt.Errorf("%s cannot be saved: %w", name, err)
+			return nil, err
 		}
-		return nil
 	}
-	err = checkKeyFiles(data)
-	if err == nil {
-		err = add(formatEntry, int64(len(backupFormat)), strings.NewReader(backupFormat))
-	}
+	return append(saved, spacesFolder), nil
+}
+
+// addSpace saves the files of the space in a folder below data, and returns their names.
+func addSpace(archive *tar.Writer, data, folder string) (saved []string, err error) {
 	for _, name := range []string{serverFile, beaconFile, beaconStore} {
-		path := filepath.Join(data, name)
+		path, entry := filepath.Join(data, folder, name), filepath.ToSlash(filepath.Join(folder, name))
 		if err != nil || !exists(path) {
 			continue
 		}
 		saved = append(saved, name)
 		if name == beaconStore {
-			err = native.Snapshot(path, func(size int64, content io.Reader) error { return add(name, size, content) })
+			err = native.Snapshot(path, func(size int64, content io.Reader) error { return addEntry(archive, entry, size, content) })
 			continue
 		}
 		var content []byte
 		content, err = bounded.ReadFile(path, bounded.Limit{Bytes: maxKeyFile, Of: "a file of keys"})
 		if err == nil {
-			err = add(name, int64(len(content)), strings.NewReader(string(content)))
+			err = addEntry(archive, entry, int64(len(content)), strings.NewReader(string(content)))
 		}
 	}
 	return saved, err
+}
+
+func addEntry(archive *tar.Writer, name string, size int64, content io.Reader) error {
+	err := archive.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600, ModTime: time.Now()})
+	if err == nil {
+		_, err = io.CopyN(archive, content, size)
+	}
+	if err != nil {
+		return fmt.Errorf("%s cannot be saved: %w", name, err)
+	}
+	return nil
 }
 
 func exists(path string) bool {
@@ -114,7 +148,7 @@ func checkKeyFiles(dir string) (err error) {
 	return err
 }
 
-// Restore makes a data folder from a backup, and returns the names of its files. The folder must be new or empty, and stays
+// Restore makes a data folder from a backup, and returns the names in it. The folder must be new or empty, and stays
 // so after an error. If root restores, the files belong to the folder's owner.
 func Restore(path, data string) (restored []string, err error) {
 	f, err := os.Open(path)
@@ -137,18 +171,18 @@ func Restore(path, data string) (restored []string, err error) {
 	defer os.RemoveAll(temp)
 	restored, err = unpackBackup(f, temp)
 	if err == nil {
-		err = prepareRestored(temp)
+		err = prepareAllRestored(temp)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be restored: %s", path, strings.ReplaceAll(err.Error(), temp+string(filepath.Separator), ""))
 	}
-	for _, name := range slices.Concat([]string{"."}, restored) { // temp first, from which its files inherit
-		err = keyfile.InheritOwner(filepath.Join(temp, name))
-		if err != nil {
-			return nil, fmt.Errorf("the owner of --data %s cannot be given the files (%w): restore as that user", data, err)
-		}
+	err = filepath.WalkDir(temp, func(path string, _ fs.DirEntry, err error) error { // each folder before what inherits from it
+		return cmp.Or(err, keyfile.InheritOwner(path))
+	})
+	if err != nil {
+		return nil, fmt.Errorf("the owner of --data %s cannot be given the files (%w): restore as that user", data, err)
 	}
-	for _, name := range slices.Backward(restored) { // the store first: without its keys, no server starts beside it
+	for _, name := range slices.Backward(restored) { // the first keys last: without them, no server starts beside the rest
 		err = os.Rename(filepath.Join(temp, name), filepath.Join(data, name))
 		if err != nil {
 			return nil, err
@@ -170,8 +204,8 @@ func unpackBackup(in io.Reader, dir string) (names []string, err error) {
 		return nil, errNoBackup
 	}
 	format, _ := io.ReadAll(io.LimitReader(archive, 16))
-	if string(format) != backupFormat {
-		return nil, fmt.Errorf("it has format %q, and this release reads format 1", strings.TrimSpace(string(format)))
+	if string(format) != backupFormat && string(format) != spacesFormat {
+		return nil, fmt.Errorf("it has format %q, and this release reads formats 1 and 2", strings.TrimSpace(string(format)))
 	}
 	for {
 		entry, err := archive.Next()
@@ -184,7 +218,10 @@ func unpackBackup(in io.Reader, dir string) (names []string, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("it is damaged or incomplete (%w)", err)
 		}
-		names = append(names, entry.Name)
+		name, _, _ := strings.Cut(entry.Name, "/")
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
 	}
 	_, err = io.Copy(io.Discard, io.LimitReader(unpacked, maxKeyFile)) // gzip verifies its checksum at the end
 	if err != nil {
@@ -197,12 +234,21 @@ func unpackBackup(in io.Reader, dir string) (names []string, err error) {
 }
 
 func unpackEntry(entry *tar.Header, content io.Reader, dir string) error {
-	isKeyFile := slices.Contains(keyFiles, entry.Name) && entry.Size <= maxKeyFile
-	isStore := entry.Name == beaconStore && entry.Size <= maxStore
+	name := entry.Name
+	parts := strings.Split(name, "/")
+	if len(parts) == 3 && parts[0] == spacesFolder && isSpaceFolder(parts[1]) {
+		dir, name = filepath.Join(dir, spacesFolder, parts[1]), parts[2]
+	}
+	isKeyFile := slices.Contains(keyFiles, name) && entry.Size <= maxKeyFile
+	isStore := name == beaconStore && entry.Size <= maxStore
 	if entry.Typeflag != tar.TypeReg || !isKeyFile && !isStore {
 		return fmt.Errorf("it has the unexpected entry %.60q of %d bytes", entry.Name, entry.Size)
 	}
-	f, err := os.OpenFile(filepath.Join(dir, entry.Name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	err := os.MkdirAll(dir, 0o700)
+	if err != nil {
+		return err
+	}
+	f, err := os.OpenFile(filepath.Join(dir, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
 	}
@@ -210,7 +256,24 @@ func unpackEntry(entry *tar.Header, content io.Reader, dir string) error {
 	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// prepareRestored checks the files, and keeps the beacon from vouching for what it has acknowledged since the backup.
+// prepareAllRestored prepares the first space and the founded ones, and syncs the folders of those.
+func prepareAllRestored(data string) error {
+	err := prepareRestored(data)
+	if err != nil {
+		return err
+	}
+	founded, err := FoundedFolders(data)
+	for _, folder := range founded {
+		dir := filepath.Join(data, folder)
+		err = errors.Join(prepareRestored(dir), keyfile.SyncEntry(filepath.Join(dir, beaconFile)), keyfile.SyncEntry(dir))
+		if err != nil {
+			break
+		}
+	}
+	return err
+}
+
+// prepareRestored checks the files of one space, and keeps the beacon from vouching for what it has acknowledged since the backup.
 func prepareRestored(dir string) error {
 	err := checkKeyFiles(dir)
 	if err != nil {

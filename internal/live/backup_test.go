@@ -8,6 +8,7 @@ import (
 	"compress/gzip"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -82,6 +84,78 @@ func TestBackupOfRunningBeacon(t *testing.T) {
 	}
 }
 
+func formatOf(t testing.TB, backup string) string {
+	content, err := os.ReadFile(backup)
+	check(t, err)
+	unpacked, err := gzip.NewReader(bytes.NewReader(content))
+	check(t, err)
+	archive := tar.NewReader(unpacked)
+	_, err = archive.Next()
+	check(t, err)
+	format, err := io.ReadAll(archive)
+	check(t, err)
+	return string(format)
+}
+
+func TestBackupHasFoundedSpaces(t *testing.T) {
+	slow.Skip(t)
+	t.Parallel()
+	ann, o := user("ann"), withSpaces(optionsIn(t.TempDir()))
+	s := start(t, o)
+	check(t, ann.present(t, s.URL, s.MemberToken))
+	without, with := filepath.Join(t.TempDir(), "without"), filepath.Join(t.TempDir(), "with")
+	_, err := Backup(o.Data, without)
+	check(t, err)
+	owner, space := ann.foundAnother(t, s.URL, s.space.id[:], "Thesis")
+	channel := createChannel(t, owner)
+	write(t, owner, "send_message", native.Fields{"channel": channel, "text": "in the backup"})
+	_, err = ann.register(t, s.URL, space, "Empty")
+	check(t, err)
+	saved, err := Backup(o.Data, with)
+	check(t, err)
+	if formatOf(t, without) != "1\n" || formatOf(t, with) != "2\n" {
+		t.Errorf("the formats are %q without and %q with founded spaces, want 1 and 2", formatOf(t, without), formatOf(t, with))
+	}
+	check(t, errors.Join(owner.Close(), s.Close()))
+
+	o.Data = filepath.Join(t.TempDir(), "restored")
+	restored, err := Restore(with, o.Data)
+	check(t, err)
+	want := []string{serverFile, beaconFile, beaconStore, spacesFolder}
+	if !slices.Equal(saved, want) || !slices.Equal(restored, want) {
+		t.Errorf("%v were saved and %v restored, want %v", saved, restored, want)
+	}
+	folder := filepath.Join(spacesFolder, folderOf(op.SpaceID(space)))
+	if !vouches(t, filepath.Join(s.options.Data, folder)) || vouches(t, filepath.Join(o.Data, folder)) {
+		t.Error("only the original store may vouch for all that its beacon has acknowledged")
+	}
+	if _, cure := StallAfterRestore(o.Data); !strings.Contains(cure, "each space that a member has founded") {
+		t.Errorf("the cure is %q", cure)
+	}
+	s = start(t, o)
+	owner = ann.enter(t, foundedIn(t, s, space), space)
+	awaitText(t, owner, channel, "in the backup")
+	var h health
+	getJSON(t, s.URL+healthPath, &h)
+	if h.Founded != (foundedHealth{Spaces: 2, Stalled: 2}) {
+		t.Errorf("the founded spaces' health is %+v, want both stalled", h.Founded)
+	}
+
+	// The owner ends the stall of one space, as the page does.
+	stalled := func(query string) bool {
+		var reply struct{ Stalled bool }
+		getJSON(t, s.URL+stallPath+query, &reply)
+		return reply.Stalled
+	}
+	eventually(t, "the owner has resumed the space", func() bool {
+		check(t, owner.Read(contextOf(t), "force_checkpoint", nil, nil))
+		return !stalled(fmt.Sprintf("?space=%x", space))
+	})
+	if !stalled("") {
+		t.Error("the first space's stall has ended too")
+	}
+}
+
 // archiveOf returns a backup with entries that alternate between names and contents.
 func archiveOf(t testing.TB, entries ...string) []byte {
 	var b bytes.Buffer
@@ -121,13 +195,19 @@ func TestBadBackups(t *testing.T) {
 	check(t, err)
 	keys, err := os.ReadFile(filepath.Join(s.options.Data, serverFile))
 	check(t, err)
+	const founded = "spaces/0123456789abcdef/"
 	for _, c := range []struct {
 		content []byte
 		text    string
 	}{
 		{nil, "not a file that `lgos-sim backup` wrote"},
 		{archiveOf(t, "notes.txt", "text"), "not a file that `lgos-sim backup` wrote"},
-		{archiveOf(t, formatEntry, "2\n"), `it has format "2"`},
+		{archiveOf(t, formatEntry, "3\n"), `it has format "3"`},
+		{archiveOf(t, formatEntry, spacesFormat, "spaces/../server.json", ""), `unexpected entry "spaces/../server.json"`},
+		{archiveOf(t, formatEntry, spacesFormat, founded+"notes.txt", ""), "unexpected entry"},
+		{archiveOf(t, formatEntry, spacesFormat, founded+serverFile, string(keys)), "it holds no keys"},
+		{archiveOf(t, formatEntry, spacesFormat, serverFile, string(keys), founded+serverFile, "{}"), founded + "server.json cannot be used"},
+		{archiveOf(t, formatEntry, spacesFormat, serverFile, string(keys), founded+beaconStore, ""), "has neither"},
 		{archiveOf(t, formatEntry, backupFormat), "it holds no keys"},
 		{archiveOf(t, formatEntry, backupFormat, "../outside", ""), `unexpected entry "../outside"`},
 		{archiveOf(t, formatEntry, backupFormat, serverFile, "{}"), "restored: server.json cannot be used"},
@@ -144,6 +224,7 @@ func TestBadBackups(t *testing.T) {
 func FuzzRestore(f *testing.F) {
 	f.Add(formatEntry, backupFormat, serverFile, `{"format": 2, "sealed": {}}`)
 	f.Add(formatEntry, backupFormat, beaconFile, `{"format": 2, "beacon": true, "issuer_secret": ""}`)
+	f.Add(formatEntry, spacesFormat, "spaces/0123456789abcdef/server.json", `{"format": 2, "kind": "project"}`)
 	f.Fuzz(func(t *testing.T, first, format, name, content string) {
 		if strings.ContainsRune(first+name, 0) || strings.HasSuffix(first, "/") || strings.HasSuffix(name, "/") {
 			return // tar cannot write them

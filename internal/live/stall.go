@@ -116,5 +116,10 @@ func StallAfterRestore(data string) (warning, cure string) {
 		condition += " unless most beacons run and have kept their disks"
 	}
 	warning = fmt.Sprintf("a restored beacon has forgotten its votes, so checkpoints will stall%s: %s", condition, stallEffects)
-	return warning, forceAdvice(space.Secrecy != op.Plain)
+	cure = forceAdvice(space.Secrecy != op.Plain)
+	founded, _ := FoundedFolders(data)
+	if len(founded) > 0 {
+		cure += ". For each space that a member has founded, " + forceAdvice(true)
+	}
+	return warning, cure
 }

@@ -225,7 +225,7 @@ func printFurtherBeacons(p *printer, s *live.Server, o *live.Options) {
 
 func printServing(p *printer, s *live.Server, o *live.Options, models string) {
 	for _, f := range s.FoundedSpaces() {
-		p.row("space   ", f.String())
+		p.row("founded ", f.String())
 	}
 	if models != "" { // the operator's default folder is not a service's
 		fmt.Fprintf(p, "models  to offer them to tabs: lgos-sim models fetch --folder '%s'\n", strings.ReplaceAll(models, "'", `'\''`))

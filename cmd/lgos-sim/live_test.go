@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
 )
 
@@ -109,7 +110,8 @@ func TestSealedLiveAndBackup(t *testing.T) {
 	putFile(t, "index.html", "the page")
 	putFile(t, "node.wasm", "")
 	live := []string{"live", "--listen", "127.0.0.1:0", "--assets", ".", "--udp", "127.0.0.1:0"}
-	first, interrupt := startServing(t, append(live, "--sealed", "--quota", "5MB", "--page", "https://static.test/lgos/")...)
+	first, interrupt := startServing(t, append(live, "--sealed", "--quota", "5MB", "--space-quota", "2MB", "--spaces-per-member", "1",
+		"--page", "https://static.test/lgos/")...)
 	fragment, isPage := strings.CutPrefix(first["admin"], "https://static.test/lgos/#")
 	link, err := url.ParseQuery(fragment)
 	if !isPage || err != nil || first["plain"] != "" {
@@ -119,9 +121,20 @@ func TestSealedLiveAndBackup(t *testing.T) {
 	if err != nil || owner.Quota != 5e6 {
 		t.Fatalf("the admin link gave %+v and %v", owner, err)
 	}
+	found := func(name string) (*setup.Setup, error) {
+		return native.FoundAnother(t.Context(), link.Get("at"), owner.Space, ed25519.NewKeyFromSeed(make([]byte, 32)), make([]byte, 32), name, setup.Personal)
+	}
+	notes, err := found("Notes")
+	if err != nil || notes.Quota != 2e6 || notes.Files.Kept != 256<<20 {
+		t.Fatalf("founding a space gave %+v and %v", notes, err)
+	}
+	_, err = found("More notes")
+	if err == nil || !strings.Contains(err.Error(), "allows each member (1)") {
+		t.Errorf("founding another gave %v, want the limit of one", err)
+	}
 	for _, args := range [][]string{{"backup", "saved"}, {"restore", "saved", "--data", "restored"}} {
 		code, out, errs := command(t, args...)
-		if code != exitPass || !strings.Contains(out, "server.json, beacon.json, beacon.db") {
+		if code != exitPass || !strings.Contains(out, "server.json, beacon.json, beacon.db, spaces") {
 			t.Errorf("%v: exit %d: %s%s", args, code, out, errs)
 		}
 	}
@@ -129,12 +142,13 @@ func TestSealedLiveAndBackup(t *testing.T) {
 
 	second, interrupt := startServing(t, append(live, "--data", "restored")...)
 	interrupt()
-	if !strings.Contains(second["space"], "encrypted, reopened") || second["admin"] != "" {
+	if !strings.Contains(second["space"], "encrypted, reopened") || second["admin"] != "" || !strings.HasPrefix(second["founded"], `"Notes"`) {
 		t.Errorf("the restored server printed %q", second)
 	}
 	for text, args := range map[string][]string{
 		"hand out the plaintext": append(live, "--gun"),
 		"write a size such as":   {"live", "--quota", "plenty"},
+		"between 0 and 100":      {"live", "--max-spaces", "101"},
 		"serves nothing":         {"beacon", "--listen", "127.0.0.1:0"},
 		"give only one of":       {"publish", "--rollback", "--percent", "5"},
 	} {

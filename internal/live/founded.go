@@ -74,7 +74,7 @@ func (s *Server) foundedServers() []*Server {
 }
 
 // readFounded reads the keys of all founded spaces. It must precede the routes: until those know a space they refuse its
-// members, whose tabs would take that for a removal.
+// members, and a tab does not repeat a request that was refused.
 func (s *Server) readFounded() error {
 	folders, err := FoundedFolders(s.options.Data)
 	if err != nil {

@@ -271,7 +271,7 @@ func TestActivityCountsOthersChanges(t *testing.T) {
 	}
 }
 
-// TestDamagedFoundedSpace checks that its members are not told that they have no role, which their tabs take for a removal.
+// TestDamagedFoundedSpace checks that the others go on, and that its members are not told that they have no role.
 func TestDamagedFoundedSpace(t *testing.T) {
 	t.Parallel()
 	ann := user("ann")

@@ -104,7 +104,7 @@ func (s *Server) addFounded(dir string) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !f.space.kind.IsKnown() || folderOf(f.space.id) != filepath.Base(dir) {
+	if f.space.kind == "" || folderOf(f.space.id) != filepath.Base(dir) {
 		return nil, fmt.Errorf("%s does not have the keys of the founded space of that name: restore it from a backup, or move it away", dir)
 	}
 	f.Name = f.space.Name

@@ -245,11 +245,12 @@ func TestActivityCountsOthersChanges(t *testing.T) {
 	eventually(t, "the server knows the role", func() bool { return activityOf(t, s, bob.member(space))[0].Counts != nil })
 	before := activityOf(t, s, bob.member(space))[0]
 	write(t, owner, "send_message", native.Fields{"channel": channel, "text": "one"})
+	write(t, owner, "grant", native.Fields{"who": user("cy").who(), "role": op.Guest})
 	check(t, owner.WriteFinal(contextOf(t), "send_message", native.Fields{"channel": channel, "text": "two"}))
 
 	got := activityOf(t, s, bob.member(space), ann.member(space), ann.member(first), bob.member(first), ann.member(make([]byte, 32)))
-	if got[0].Changes != before.Changes+2 || got[0].Operations < before.Operations+3 {
-		t.Errorf("two messages and a checkpoint change the counts from %+v to %+v", before.Counts, got[0].Counts)
+	if got[0].Changes != before.Changes+2 || got[0].Operations < before.Operations+4 {
+		t.Errorf("two messages, a grant and a checkpoint change the counts from %+v to %+v", before.Counts, got[0].Counts)
 	}
 	if got[1].Changes != 0 || got[2].Changes != 0 {
 		t.Errorf("the only writer has the counts %+v and %+v, want no changes", got[1].Counts, got[2].Counts)

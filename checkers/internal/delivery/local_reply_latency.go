@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"slices"
+	"sort"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -19,8 +20,14 @@ type commitQueue struct {
 	everFailed   bool             // some commit has; until then, open is sorted by lastCommit, apart from writes that wait
 	retryStep    sim.Key          // the last step that learned of a failed commit, or of the commit after one
 	open         []*pendingReply  // in the order of the requests
-	waiting      []*pendingReply  // the writes that may be waiting for earlier ones
-	own          *model.OwnWrites // nil until there is such a write
+	own          *model.OwnWrites // nil until a write may have to wait for earlier ones
+	ownCommits   []ownCommit      // those issued since then
+}
+
+// ownCommit is a commit of a step that has signed an operation.
+type ownCommit struct {
+	number int
+	at     time.Duration
 }
 
 // pendingReply is a request and the commits that its first reply may wait for: those issued before the request, and
@@ -29,6 +36,9 @@ type pendingReply struct {
 	*model.Request
 	lastCommit int           // the number of the last of these commits
 	due        time.Duration // when the node learned that it had completed; -1 before that
+
+	waitsIn *commitQueue // nil unless it is a write that may still be waiting
+	counted int          // how many of that queue's ownCommits lastCommit accounts for
 }
 
 // onRequest starts to wait for a reply.
@@ -42,37 +52,44 @@ func (d *Checker) onRequest(e *sim.Event) {
 	d.replies = append(d.replies, p)
 	q.requestStep, q.open = e.Key, append(q.open, p)
 	if r.MayWait {
-		q.waiting = append(q.waiting, p)
+		p.waitsIn, p.counted = q, len(q.ownCommits)
 		q.own = d.History.OwnWritesOf(e.Host)
 	}
 	q.markDue(r.At)
 }
 
-// extendWaits lets the waiting writes wait for the last commit too, if its step has signed an operation. A write that was
-// due earlier stays late, so the disk must have been busy throughout.
-func (q *commitQueue) extendWaits(step sim.Key) {
-	if len(q.waiting) == 0 || q.own.LastSigned != step {
+// extendWait lets a waiting write wait for the commits of the operations that were signed until it was decided. A write that was
+// due earlier stays late, so the disk must have been busy throughout. Call it before using lastCommit or due. Doing it for all
+// writes at each commit would cost the square of a burst's size.
+func (p *pendingReply) extendWait() {
+	if p.waitsIn == nil || p.counted == len(p.waitsIn.ownCommits) {
 		return
 	}
-	q.waiting = slices.DeleteFunc(q.waiting, func(p *pendingReply) bool {
-		signedNow := p.Waited && p.FirstStatus == 0 && p.DecidedAt == step.At
-		overdue := p.due >= 0 && p.due < step.At
-		return overdue || p.Decided && !signedNow
-	})
-	for _, p := range q.waiting {
-		p.lastCommit, p.due = q.issued, -1
+	commits := p.waitsIn.ownCommits[p.counted:]
+	p.counted += len(commits)
+	if p.Decided {
+		commits = commits[:sort.Search(len(commits), func(i int) bool { return commits[i].at > p.DecidedAt })]
+	}
+	switch {
+	case len(commits) == 0, p.Decided && !p.Waited, p.due >= 0 && p.due < commits[0].at:
+		p.waitsIn = nil
+	default:
+		p.lastCommit, p.due = commits[len(commits)-1].number, -1
 	}
 }
 
 // onCommit records an issued commit. While commits fail, it may be a retry for the requests that are still unanswered.
 func (q *commitQueue) onCommit(step sim.Key) {
 	q.issued++
-	q.extendWaits(step)
+	if q.own != nil && q.own.LastSigned == step {
+		q.ownCommits = append(q.ownCommits, ownCommit{q.issued, step.At})
+	}
 	open := q.open
 	if q.retryStep != step {
 		open = open[max(len(open)-1, 0):]
 	}
 	for i, p := range open {
+		p.extendWait()
 		if i == len(open)-1 && q.requestStep == step || p.FirstStatus == 0 && q.retryStep == step {
 			p.lastCommit, p.due = q.issued, -1
 		}
@@ -87,6 +104,7 @@ func (q *commitQueue) onCommitted(step sim.Key, failed bool) {
 	if q.failed = failed; failed {
 		q.everFailed = true
 		for _, p := range q.open {
+			p.extendWait()
 			if p.FirstStatus == 0 && p.due < 0 {
 				p.lastCommit = q.issued
 			}
@@ -100,6 +118,7 @@ func (q *commitQueue) onCommitted(step sim.Key, failed bool) {
 func (q *commitQueue) markDue(at time.Duration) {
 	n := 0
 	for _, p := range q.open {
+		p.extendWait()
 		if p.lastCommit > q.done && !q.everFailed {
 			break
 		}
@@ -124,6 +143,7 @@ func (d *Checker) checkReplies(end sim.End) (replyTimes []delays.Sample) {
 		if r.Kind == "watch_text" || r.IsRemote() {
 			continue
 		}
+		r.extendWait()
 		if r.FirstStatus == 0 {
 			d.Miss("time to first reply", r.Work(), d.History.WhyUnfinished(r.Request))
 		}

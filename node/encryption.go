@@ -55,7 +55,7 @@ func (n *Node) decrypted(l *journal.Log) graph.Log {
 // pending returns the node's own operations that are not yet committed, with their plaintext bodies.
 func (n *Node) pending(l *journal.Log) []*op.Operation {
 	if k := n.keyring(l); k != nil {
-		return k.ReadOwn(n.journal.Pending(l), n.out)
+		return k.ReadPending(n.journal.Pending(l), n.out)
 	}
 	return n.journal.Pending(l)
 }

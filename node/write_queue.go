@@ -13,6 +13,10 @@ import (
 // A handler reads the graph, which lacks the operations that are still being committed, yet its operation follows them. Nor can
 // it assume them, since their commits may fail. So a write that depends on one waits for the disk's answer.
 
+// maxPendingWrites is how many operations of a space may be in commits before every write waits. Each write is checked against
+// all of them, so without a limit a burst would cost the square of its size. That many keep any disk busy.
+const maxPendingWrites = 256
+
 // queuedWrite is a write that has not been validated yet.
 type queuedWrite struct {
 	module.Request
@@ -66,11 +70,14 @@ func (n *Node) dependsOnPending(r module.Request) bool {
 		return true
 	}
 	pending := n.journal.Pending(r.Log)
+	if len(pending) >= maxPendingWrites {
+		return true
+	}
 	if n.rights.RevivesRevocation(r.Log, n.keys.Identity(), pending) {
 		return true
 	}
 	if k := n.keyring(r.Log); k != nil && len(pending) > 0 {
-		pending = slices.Concat(pending, k.ReadOwn(pending, new(step.Effects))) // the step is not charged for its own plaintext
+		pending = slices.Concat(pending, k.ReadPending(pending, new(step.Effects))) // the step is not charged for its own plaintext
 	}
 	return slices.ContainsFunc(pending, func(o *op.Operation) bool { return n.mayEndOwnRights(o) || module.RouterOf(n).Depends(r, o) })
 }

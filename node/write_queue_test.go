@@ -1,6 +1,7 @@
 package node
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -119,4 +120,39 @@ func TestWriteQueue(t *testing.T) {
 	if got, want := outcomes(), "ok not-signed-in"; got != want {
 		t.Errorf("with another user: got %q, want %q", got, want)
 	}
+}
+
+// TestBurstWaitsInTheQueue counts the operations against which a write is checked, which must not grow with the burst.
+func TestBurstWaitsInTheQueue(t *testing.T) {
+	d := newReception(t, op.Charter{})
+	writes := slices.Repeat([]deskWrite{{"graph_create", deskFields{"type": "note"}}}, maxPendingWrites+20)
+	outcomes := d.burst(writes...)
+	if signed := len(d.node.journal.Pending(d.log())); signed != maxPendingWrites {
+		t.Errorf("%d writes were signed at once, want %d", signed, maxPendingWrites)
+	}
+	if accepted := strings.Count(outcomes(), "ok"); accepted != len(writes) {
+		t.Errorf("%d writes were accepted, want all %d", accepted, len(writes))
+	}
+}
+
+func TestPendingWritesAreDecryptedOnce(t *testing.T) {
+	d := newReception(t, op.Charter{Secrecy: op.SharedHistory})
+	note := deskWrite{"graph_create", deskFields{"type": "note"}}
+	d.do("ann", note.do, note.fields) // which shares a key
+	outcomes := d.burst(note, note)
+	k, signed := d.node.keyring(d.log()), d.node.journal.Pending(d.log())
+	var cached, fresh step.Effects
+	first, again := k.ReadPending(signed, new(step.Effects)), k.ReadPending(signed, &cached)
+	if len(first) != 2 || !slices.Equal(first, again) {
+		t.Errorf("got %v and then %v, want the same two plaintexts", first, again)
+	}
+	if want := k.ReadOwn(signed, &fresh); !reflect.DeepEqual(again, want) || cached.Cost != fresh.Cost {
+		t.Errorf("got %v for %v, want %v for %v", again, cached.Cost, want, fresh.Cost)
+	}
+	seed := seedOf("outsider")
+	d.ask(1, "sign_in", deskFields{"seed": seed[:]})
+	if got := k.ReadPending(signed, new(step.Effects)); len(got) > 0 {
+		t.Errorf("the next user reads %d of the pending writes", len(got))
+	}
+	outcomes()
 }

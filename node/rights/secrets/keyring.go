@@ -44,10 +44,17 @@ type Keyring struct {
 	order       []*epoch // in order of discovery
 	rightsOps   []uint32 // log indices of the rights operations
 	plain       map[uint32]*op.Operation
+	pending     []ownOp  // what ReadPending was last given, less what has been admitted since
 	changed     bool     // a sealed operation that was skipped may now be readable, or one that was read is no longer
 	late        []uint32 // log indices of the private operations that were skipped and may now be readable
 	inScopes    bool     // some key of a scope has an envelope for the user
 	readPrivate bool     // plain has a private operation
+}
+
+// ownOp is an operation of the node that is being committed.
+type ownOp struct {
+	signed *op.Operation
+	plain  *op.Operation // nil if it is not encrypted, or could not be decrypted
 }
 
 // epochID names a data key. Equal names in different scopes are unrelated keys.
@@ -89,6 +96,7 @@ func (k *Keyring) SignIn(identity ed25519.PrivateKey) {
 	k.self = self
 	k.identity = identity
 	k.private = nil
+	k.pending = nil
 	k.late = nil
 	k.inScopes = false
 	k.readPrivate = false
@@ -108,6 +116,10 @@ func (k *Keyring) HoldsPlaintext() bool { return k.secrecy() != op.Plain || k.re
 // Admitted must be called for each admitted operation, parents first. It reports whether a member may now lack a key
 // that it should have.
 func (k *Keyring) Admitted(e *journal.Entry, out *step.Effects) bool {
+	if len(k.pending) > 0 && k.pending[0].signed.ID == e.Op.ID { // its plaintext must not outlive an erasure
+		k.pending[0] = ownOp{}
+		k.pending = k.pending[1:]
+	}
 	lacks := e.Op.IsRights() || e.Forked
 	s, isShare := op.ShareOf(e.Op)
 	box, isBox := op.BoxOf(e.Op)
@@ -179,6 +191,34 @@ func (k *Keyring) ReadOwn(pending []*op.Operation, out *step.Effects) (plain []*
 			plain = append(plain, u)
 		} else if k.secrecy() == op.Plain {
 			plain = append(plain, o)
+		}
+	}
+	return plain
+}
+
+// ReadPending is ReadOwn for all that the journal has pending, in its order. Every write reads these, so each is decrypted
+// only once. The step is charged all the same, as for what the store has cached.
+func (k *Keyring) ReadPending(pending []*op.Operation, out *step.Effects) (plain []*op.Operation) {
+	known := 0
+	for known < min(len(pending), len(k.pending)) && k.pending[known].signed == pending[known] {
+		known++
+	}
+	k.pending = slices.Delete(k.pending, known, len(k.pending))
+	for _, o := range pending[known:] {
+		k.pending = append(k.pending, ownOp{signed: o})
+	}
+	plain = slices.Grow(plain, len(pending))
+	for i := range k.pending {
+		x := &k.pending[i]
+		if x.plain == nil {
+			x.plain = k.unseal(x.signed, out)
+		} else {
+			out.Cost += op.HashCost(len(x.signed.Body))
+		}
+		if x.plain != nil {
+			plain = append(plain, x.plain)
+		} else if k.secrecy() == op.Plain {
+			plain = append(plain, x.signed)
 		}
 	}
 	return plain

@@ -42,6 +42,7 @@ var benchFlagValues = map[string]string{
 	"crdt trace": "trace.json", "crdt conformance": "trace.json", "crdt peers": "no-peers",
 	"gpu kernel": "bfs.u32", "gpu device": "webgpu", "gpu size": "128", "gpu variant": "tiled", "gpu save-profile": "written.yaml",
 	"tasks strategy": "adaptive", "tasks byzantine": "0.375", "tasks cheat": "0.5", "tasks workers": "6", "tasks tasks": "12", "tasks overhead": "20",
+	"tasks audit": "0.5",
 	"scale nodes": "33", "scale check": "34", "scale target": "54321",
 	"repeat": "2", "seed": "7", "json": "written.json", "csv": "written.csv", "plot": "written.svg",
 }
@@ -50,6 +51,7 @@ var benchFlagValues = map[string]string{
 var benchFlagBases = map[string]string{
 	"gossip fail": "--nodes=8 --strategy=flood", "gossip paper": "--nodes=8 --strategy=flood --fail=0.25",
 	"gossip all-checkers": smallBenchmarks["gossip"] + " --repeat=2", "tasks overhead": "--overhead=21 --workers=5 --tasks=10",
+	"tasks audit": "--strategy=validator --byzantine=0.2 --cheat=1 --workers=5 --tasks=10 --repeat=1",
 }
 
 // eachBenchFlag calls test for every flag of every benchmark, but those of rounds. It passes a cheap command line, and a

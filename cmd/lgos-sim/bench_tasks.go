@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -26,16 +27,21 @@ func newBenchTasks() *cobra.Command {
 	cmd.Example = "  lgos-sim bench tasks --plot tasks.html\n" +
 		"  lgos-sim bench tasks --cheat 0.01 --strategy adaptive,boinc --repeat 10\n" +
 		"  lgos-sim bench tasks --overhead 1000"
-	cmd.Long = cmd.Short + ".\nThe strategies are " + strings.Join(bench.TaskStrategies(), ", ") + ".\n\n" +
+	cmd.Long = cmd.Short + ".\nThe strategies are " + strings.Join(bench.TaskStrategies(), ", ") + ".\n" +
+		"--strategy also takes quorum-N, for N from 1 to 16.\n\n" +
 		"A --cheat below 0.1 needs many jobs for each worker. Such cases have other defaults: 10 workers,\n" +
 		"30000 tasks, --byzantine 0.2, and the strategies boinc, adaptive, spot-check and validator."
 	cmd.PreRun = func(cmd *cobra.Command, _ []string) {
-		warnOfIgnored(cmd, noEffect{f.overhead != 0, "repeat", "with --overhead, which runs each load once"})
+		lacksAudits := len(f.Strategies) > 0 && !slices.ContainsFunc(f.Strategies, bench.HasAudits)
+		warnOfIgnored(cmd, noEffect{f.overhead != 0, "repeat", "with --overhead, which runs each load once"},
+			noEffect{f.overhead != 0, "audit", "with --overhead, whose load is fixed"},
+			noEffect{lacksAudits, "audit", "on these strategies, which make no audits"})
 	}
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default all)")
 	flags.Float64SliceVar(&f.Byzantine, "byzantine", nil, "`FRACTIONS` of the workers that collude (default 0.1,0.2,0.3)")
 	flags.Float64SliceVar(&f.Cheat, "cheat", nil, "`FRACTIONS` of their jobs on which they cheat (default 1,0.01)")
+	flags.Float64Var(&f.Audit, "audit", 0.2, "`FRACTION` of the results that adaptive, spot-check and validator check")
 	flags.IntVar(&f.Workers, "workers", 0, "number of workers (default 100; also --worker-hosts)")
 	flags.IntVar(&f.Tasks, "tasks", 0, "tasks in each run (default 2000)")
 	flags.IntVar(&f.Repeat, "repeat", 2, "runs of each case (also --runs)")
@@ -55,6 +61,9 @@ func (f *tasksFlags) check() error {
 		if !(rate > 0 && rate <= 1) {
 			return fmt.Errorf("--cheat %v: give a fraction above 0, up to 1", rate)
 		}
+	}
+	if !(f.Audit >= 0.001 && f.Audit <= 1) {
+		return fmt.Errorf("--audit %v: give a fraction from 0.001 to 1", f.Audit)
 	}
 	if f.overhead != 0 && len(f.Strategies)+len(f.Byzantine)+len(f.Cheat) > 0 {
 		return errors.New("--overhead cannot be combined with --strategy, --byzantine or --cheat")

@@ -198,7 +198,7 @@ func TestEveryTasksRowByHand(t *testing.T) {
 
 // Two of three workers collude, so they win every quorum of two.
 func TestOutvotedTasksByHand(t *testing.T) {
-	tasks := strategyNamed("quorum-2").tasks
+	tasks := quorumStrategy(2).tasks
 	for _, tasks.Burst = range []int{1, 4} {
 		c := TasksCase{Strategy: "quorum-2", Workers: 3, Byzantine: 2.0 / 3, Cheat: 1, Tasks: 4}
 		run, err := new(TasksOptions).measure(c, tasks, 1)

@@ -18,9 +18,10 @@ import (
 // TasksOptions selects the cases of the tasks benchmark: every combination of cheating rate, strategy and Byzantine
 // share. Empty lists and zeros mean the defaults.
 type TasksOptions struct {
-	Strategies []string  // of TaskStrategies
+	Strategies []string  // of TaskStrategies, or quorum-N for any N up to 16
 	Byzantine  []float64 // shares of the workers that form a clique
 	Cheat      []float64 // shares of its jobs on which the clique cheats
+	Audit      float64   // share of the results that adaptive, spot-check and validator check, in steps of 0.001; 0 means 0.2
 	Workers    int       // the default depends on the cheating rate, like that of Tasks
 	Tasks      int       // per run
 	Seed       uint64    // of the first run of each case
@@ -36,6 +37,7 @@ type TasksCase struct {
 	Cheat     float64 `json:"cheat"`
 	Workers   int     `json:"workers"`
 	Tasks     int     `json:"tasks"`
+	Audit     float64 `json:"audit,omitempty"` // missing if it is the default, or the strategy has no audits
 }
 
 // TasksRun holds what the compute checker counted in one run.
@@ -51,8 +53,11 @@ type TasksRun struct {
 	Digest     string  `json:"digest"`
 }
 
-// benchAudit is the share of results that the sampling strategies check, which is the node's default for adaptive.
+// benchAudit is the share of results that the sampling strategies check by default, which is the node's default for adaptive.
 const benchAudit = 0.2
+
+// maxQuorum is the largest quorum that a task may ask for.
+const maxQuorum = 16
 
 // taskStrategy is a row of the benchmark: the settings of its tasks, and the share of tasks that theory expects to end
 // with a wrong result. The formula returns NaN if there is none.
@@ -62,26 +67,28 @@ type taskStrategy struct {
 	formula func(TasksCase) float64
 }
 
-func taskStrategies() []taskStrategy {
-	quorum := func(m int) taskStrategy {
-		return taskStrategy{fmt.Sprintf("quorum-%d", m), workload.Tasks{Quorum: m}, func(c TasksCase) float64 { return c.Cheat * outvoted(m, c.Byzantine) }}
-	}
+func quorumStrategy(m int) taskStrategy {
+	return taskStrategy{fmt.Sprintf("quorum-%d", m), workload.Tasks{Quorum: m}, func(c TasksCase) float64 { return c.Cheat * outvoted(m, c.Byzantine) }}
+}
+
+// taskStrategies returns the strategies that run by default.
+func taskStrategies(audit float64) []taskStrategy {
 	sampled := func(name string) taskStrategy {
-		return taskStrategy{name, workload.Tasks{Verify: []string{name}, Audit: new(benchAudit)}, func(c TasksCase) float64 {
-			return c.Byzantine / ((1 - c.Byzantine) * benchAudit * float64(c.Tasks) / float64(c.Workers) * math.E)
+		return taskStrategy{name, workload.Tasks{Verify: []string{name}, Audit: new(audit)}, func(c TasksCase) float64 {
+			return c.Byzantine / ((1 - c.Byzantine) * audit * float64(c.Tasks) / float64(c.Workers) * math.E)
 		}}
 	}
 	return []taskStrategy{
-		quorum(2), quorum(3),
+		quorumStrategy(2), quorumStrategy(3),
 		{"boinc", workload.Tasks{Verify: []string{"adaptive"}, Audit: new(0.0), Referee: "none"}, func(TasksCase) float64 { return math.NaN() }},
 		sampled("adaptive"), sampled("spot-check"), sampled("validator"),
 		{"bisection", workload.Tasks{Verify: []string{"bisection"}, Steps: 4}, func(c TasksCase) float64 { return c.Cheat * c.Byzantine * c.Byzantine }},
 	}
 }
 
-// TaskStrategies returns the names of the strategies that the tasks benchmark can run.
+// TaskStrategies returns the names of the strategies that the tasks benchmark runs by default.
 func TaskStrategies() (names []string) {
-	for _, s := range taskStrategies() {
+	for _, s := range taskStrategies(benchAudit) {
 		names = append(names, s.name)
 	}
 	return names
@@ -105,7 +112,7 @@ func Tasks(o TasksOptions) (t TasksTable, err error) {
 		return t, err
 	}
 	for _, c := range cases {
-		s := strategyNamed(c.Strategy)
+		s, _ := c.strategy()
 		var runs []TasksRun
 		for i := range uint64(cmp.Or(o.Repeat, 2)) {
 			r, err := o.measure(c, s.tasks, o.Seed+i)
@@ -121,8 +128,23 @@ func Tasks(o TasksOptions) (t TasksTable, err error) {
 	return t, nil
 }
 
-func strategyNamed(name string) taskStrategy {
-	return taskStrategies()[slices.Index(TaskStrategies(), name)]
+// strategy returns the case's strategy, if its name is known.
+func (c TasksCase) strategy() (s taskStrategy, ok bool) {
+	all := taskStrategies(cmp.Or(c.Audit, benchAudit))
+	for m := 1; m <= maxQuorum; m++ {
+		all = append(all, quorumStrategy(m))
+	}
+	i := slices.IndexFunc(all, func(s taskStrategy) bool { return s.name == c.Strategy })
+	if i < 0 {
+		return s, false
+	}
+	return all[i], true
+}
+
+// HasAudits reports whether TasksOptions.Audit applies to the named strategy.
+func HasAudits(strategy string) bool {
+	s, _ := TasksCase{Strategy: strategy}.strategy()
+	return s.tasks.Audit != nil && *s.tasks.Audit > 0
 }
 
 func (c TasksCase) name() string {
@@ -133,9 +155,14 @@ func (c TasksCase) name() string {
 // cheaters are few, since each must do thousands of jobs before an audit is likely to meet one of its wrong results.
 func (o *TasksOptions) cases() ([]TasksCase, error) {
 	for _, name := range o.Strategies {
-		if !slices.Contains(TaskStrategies(), name) {
-			return nil, fmt.Errorf("--strategy %s: there is no such strategy; there are %s", name, strings.Join(TaskStrategies(), ", "))
+		if _, ok := (TasksCase{Strategy: name}).strategy(); !ok {
+			return nil, fmt.Errorf("--strategy %s: there is no such strategy; there are %s, and quorum-N for N from 1 to %d",
+				name, strings.Join(TaskStrategies(), ", "), maxQuorum)
 		}
+	}
+	audit := math.Round(1000*cmp.Or(o.Audit, benchAudit)) / 1000 // as a task has it
+	if !(audit > 0 && audit <= 1) {
+		return nil, fmt.Errorf("--audit %v: give a fraction from 0.001 to 1", o.Audit)
 	}
 	var all []TasksCase
 	for _, base := range vary([]TasksCase{{}}, o.Cheat, []float64{1, 0.01}, func(c *TasksCase, rate float64) { c.Cheat = rate }) {
@@ -144,14 +171,21 @@ func (o *TasksOptions) cases() ([]TasksCase, error) {
 			tasks, shares, strategies = 30_000, []float64{0.2}, []string{"boinc", "adaptive", "spot-check", "validator"}
 		}
 		base.Workers, base.Tasks = cmp.Or(o.Workers, base.defaultWorkers()), cmp.Or(o.Tasks, tasks)
-		cases := vary([]TasksCase{base}, o.Strategies, strategies, func(c *TasksCase, name string) { c.Strategy = name })
+		cases := vary([]TasksCase{base}, o.Strategies, strategies, func(c *TasksCase, name string) {
+			c.Strategy = name
+			if audit != benchAudit && HasAudits(name) {
+				c.Audit = audit
+			}
+		})
 		all = append(all, vary(cases, o.Byzantine, shares, func(c *TasksCase, f float64) {
 			c.Byzantine = math.Round(f*float64(c.Workers)) / float64(c.Workers)
 		})...)
 	}
 	for _, c := range all {
-		if honest := c.Workers - c.cheaters(); honest < 3 {
-			return nil, fmt.Errorf("--byzantine %.4g leaves %d of %d workers honest; give a lower share or more --workers, so that there are at least 3", c.Byzantine, honest, c.Workers)
+		s, _ := c.strategy()
+		if honest, least := c.Workers-c.cheaters(), max(3, s.tasks.Quorum); honest < least {
+			return nil, fmt.Errorf("--byzantine %.4g leaves %d of %d workers honest; give a lower share or more --workers, so that there are at least %d",
+				c.Byzantine, honest, c.Workers, least)
 		}
 	}
 	return all, nil

@@ -21,6 +21,7 @@ func (t TasksTable) sheet() sheet.Sheet {
 	if len(t.Rows) > 0 {
 		runs := t.Rows[0].Runs
 		s.Facts = []sheet.Fact{{Name: "Network", Value: "latencies between regions, without faults"}, seedsFact(runs[0].Seed, len(runs))}
+		s.Facts = append(s.Facts, sheet.Fact{Name: "Audits", Value: t.auditText()})
 	}
 	var strategies styles
 	for _, rows := range groupBy(t.Rows, func(r TasksRow) float64 { return r.Cheat }) {

@@ -106,6 +106,9 @@ func (t TasksTable) String() string {
 			b.WriteByte('\n')
 		}
 	}
+	if audit := t.auditText(); audit != "" {
+		b.WriteString("Audits check " + audit + ".\n")
+	}
 	if len(t.Rows) > 0 {
 		b.WriteString("In parentheses: 95 % Clopper-Pearson intervals. They treat results as independent, but one\n" +
 			"conviction undoes many, so give rare cheaters several runs. docs/lgos/compute.md has the formulas.\n")
@@ -115,6 +118,15 @@ func (t TasksTable) String() string {
 	}
 	b.WriteString(overheadText(t.Overhead))
 	return b.String()
+}
+
+// auditText returns the audit rate, or "" if it is the default.
+func (t TasksTable) auditText() string {
+	i := slices.IndexFunc(t.Rows, func(r TasksRow) bool { return r.Audit > 0 })
+	if i < 0 {
+		return ""
+	}
+	return fmt.Sprintf("%.4g %% of the results", 100*t.Rows[i].Audit)
 }
 
 // formulaText returns the formula's value, after a sign for its kind.
@@ -149,6 +161,9 @@ func (t *TasksTable) measures() (out []results.Measure) {
 		size := fmt.Sprintf("%d tasks", row.Tasks)
 		if row.Workers != row.defaultWorkers() { // baselines up to v0.5 have the default, and do not name it
 			size += fmt.Sprintf("/%d workers", row.Workers)
+		}
+		if row.Audit > 0 {
+			size += fmt.Sprintf("/%.4g audit", row.Audit)
 		}
 		for _, r := range row.Runs {
 			name := fmt.Sprintf("%s/%.4g byzantine/%.4g cheat/%s/seed %d/", row.Strategy, row.Byzantine, row.Cheat, size, r.Seed)

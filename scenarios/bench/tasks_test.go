@@ -63,13 +63,44 @@ func TestOnlyABoundIsCalledOne(t *testing.T) {
 		"spot-check": {"is above its bound", "above its bound of 11 %"},
 	} {
 		c := TasksCase{Strategy: strategy, Byzantine: 0.3, Cheat: 1, Workers: 20, Tasks: 150}
-		table := TasksTable{Rows: []TasksRow{newTasksRow(c, []TasksRun{{Settled: 150, Standing: 28}}, strategyNamed(strategy).formula(c))}}
+		s, _ := c.strategy()
+		table := TasksTable{Rows: []TasksRow{newTasksRow(c, []TasksRun{{Settled: 150, Standing: 28}}, s.formula(c))}}
 		page, err := table.Plot("html")
 		if err != nil || !bytes.Contains(page, []byte(want.page)) || bytes.Contains(page, []byte("bound &lt;")) {
 			t.Errorf("%s: want a page that says %q, and promises no bound; error: %v", strategy, want.page, err)
 		}
 		if text := table.String(); !strings.Contains(text, want.table) {
 			t.Errorf("%s: want %q in\n%s", strategy, want.table, text)
+		}
+	}
+}
+
+// Among honest workers a task runs as often as its quorum says, and once more if a validator audits it.
+func TestAnyQuorumAndAuditRate(t *testing.T) {
+	o := TasksOptions{Strategies: []string{"quorum-5", "validator"}, Byzantine: []float64{0}, Cheat: []float64{1}, Audit: 1, Workers: 6, Tasks: 12, Repeat: 1, Seed: 1}
+	table, err := Tasks(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	quorum, validator := table.Rows[0], table.Rows[1]
+	if quorum.Redundancy != 5 || validator.Redundancy != 2 || !strings.Contains(table.String(), "Audits check 100 % of the results") {
+		t.Errorf("want redundancies of 5 and 2, and the audit rate:\n%s", table)
+	}
+	if quorum.Audit != 0 || !strings.Contains(table.measures()[len(table.measures())-1].Name, "/1 audit/") {
+		t.Errorf("want the audit rate only in the validator's rows, got %+v", table.measures())
+	}
+}
+
+func TestTasksMistakes(t *testing.T) {
+	for want, o := range map[string]TasksOptions{
+		"--strategy quorum-0:":  {Strategies: []string{"quorum-0"}},
+		"--strategy quorum-17:": {Strategies: []string{"quorum-17"}},
+		"are at least 9":        {Strategies: []string{"quorum-9"}, Workers: 10, Byzantine: []float64{0.2}},
+		"--audit 0.0001:":       {Audit: 0.0001},
+		"--audit 1.5:":          {Audit: 1.5},
+	} {
+		if _, err := o.cases(); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("want an error with %q, got %v", want, err)
 		}
 	}
 }

@@ -164,6 +164,9 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 				return err
 			}
 			plot.noteSetup(cmd)
+			if busy := bench.BusyWarning(plot.setup.Baseline); busy != "" {
+				printError(cmd.ErrOrStderr(), "warning: "+busy)
+			}
 			if repeated {
 				return rounds.run(cmd, name, &plot, say)
 			}

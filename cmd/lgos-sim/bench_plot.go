@@ -35,11 +35,12 @@ func (p *benchPlot) check() error {
 	return nil
 }
 
+// benchMachine is bench.Baseline. Tests replace it, so that their output does not depend on the machine's load.
+var benchMachine = bench.Baseline
+
 // noteSetup notes the command and the machine's state, before the benchmark adds to its load.
 func (p *benchPlot) noteSetup(cmd *cobra.Command) {
-	if p.file != "" {
-		p.setup = bench.Setup{Baseline: bench.Baseline(cmd.Name(), time.Now().UTC().Format(time.RFC3339)), Command: benchLine(cmd)}
-	}
+	p.setup = bench.Setup{Baseline: benchMachine(cmd.Name(), time.Now().UTC().Format(time.RFC3339)), Command: benchLine(cmd)}
 }
 
 // write does nothing without the flag.

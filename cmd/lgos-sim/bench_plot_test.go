@@ -7,7 +7,39 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
+
+func init() { benchMachine = machineAt(0) }
+
+// machineAt returns a benchMachine with two cores and a load.
+func machineAt(load float64) func(benchmark, made string) results.Baseline {
+	return func(benchmark, made string) results.Baseline {
+		b := bench.Baseline(benchmark, made)
+		b.Machine.Cores, b.Load = 2, load
+		return b
+	}
+}
+
+func TestBenchWarnsOfABusyMachine(t *testing.T) {
+	t.Chdir(t.TempDir())
+	defer func() { benchMachine = machineAt(0) }()
+	const warning = "machine is busy, with a load of"
+	for _, c := range []struct {
+		benchmark string
+		load      float64
+		warns     bool
+	}{{"engine", 16, true}, {"engine", 1, false}, {"tasks", 16, false}} {
+		benchMachine = machineAt(c.load)
+		code, _, errs := command(t, strings.Fields("bench "+c.benchmark+" --plot=p.html "+smallBenchmarks[c.benchmark])...)
+		page, err := os.ReadFile("p.html")
+		if code != 0 || err != nil || strings.Contains(errs, warning) != c.warns || strings.Contains(string(page), warning) != c.warns {
+			t.Errorf("%+v: the page or the output is wrong: exit %d, %q, %v", c, code, errs, err)
+		}
+	}
+}
 
 func TestBenchPlotsAComparison(t *testing.T) {
 	t.Setenv("LGOS_SIM_AS_COMMAND", "1")

@@ -14,6 +14,9 @@ func (t GPUTable) Plot(format string) ([]byte, error) { return drawHere(t, forma
 
 func (t GPUTable) sheet() sheet.Sheet {
 	s := sheet.Sheet{Title: "Compute kernels", Lead: "The time of one job on each device, with decoding, validation and transfers."}
+	if len(t.Peers) > 0 {
+		s.Lead += " The libraries' times have none of these: their inputs are decoded beforehand."
+	}
 	rows := where(slices.Concat(t.Rows, t.Peers), func(r GPURow) bool { return !r.single() && r.Median > 0 })
 	for _, ofDevice := range groupBy(rows, func(r GPURow) string { return r.Device }) {
 		r := ofDevice[0]

@@ -7,6 +7,9 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 // machineState is what the operating system says of its machine. Unknown values are zero.
@@ -26,6 +29,18 @@ func describeMachine() (cpu string, memory uint64, kernel string) {
 
 // loadAverage returns the one-minute load average.
 func loadAverage() float64 { return readMachine().load }
+
+// busyLoad is the load average for each core from which other work is likely to delay a benchmark's threads.
+const busyLoad = 0.75
+
+// BusyWarning returns a warning if a benchmark measures wall time, and its machine was busy when it began. Otherwise it returns "".
+func BusyWarning(b results.Baseline) string {
+	measuresWallTime := slices.Contains([]string{"engine", "crdt", "gpu"}, b.Benchmark)
+	if !measuresWallTime || b.Load <= busyLoad*float64(b.Machine.Cores) {
+		return ""
+	}
+	return fmt.Sprintf("the machine is busy, with a load of %.1f on %s, so wall times may be too long", b.Load, plural.Count(b.Machine.Cores, "core"))
+}
 
 func readMachine() machineState {
 	switch runtime.GOOS {

@@ -30,6 +30,9 @@ func Draw(r Result, setup Setup, format string) ([]byte, error) {
 	s := r.sheet()
 	s.Table = r.String()
 	s.Facts = slices.DeleteFunc(append(s.Facts, setup.facts()...), func(f sheet.Fact) bool { return f.Value == "" })
+	if busy := BusyWarning(setup.Baseline); busy != "" {
+		s.Warnings = slices.Insert(s.Warnings, 0, capitalize(busy)+".")
+	}
 	if setup.Warning != "" {
 		s.Warnings = slices.Insert(s.Warnings, 0, setup.Warning)
 	}

@@ -191,6 +191,13 @@ func TestGPUPage(t *testing.T) {
 	}
 }
 
+func TestGPUPageSaysWhatLibrariesLeaveOut(t *testing.T) {
+	table := twoSizes()
+	table.Peers = []GPURow{table.Rows[0]}
+	table.Peers[0].Device = gonumName
+	pageOf(t, table).says("The libraries' times have none of these")
+}
+
 func twoStrategies() TasksTable {
 	runs := []TasksRun{{Seed: 1, Settled: 200, Accepted: 30, Standing: 10, Redundancy: 2.5}}
 	return TasksTable{Rows: []TasksRow{

@@ -132,6 +132,9 @@ func (n *Node) finishBoot(in *step.Boot, spaces []op.SpaceID) {
 	n.resumeReceipts(n.journal.Undurable(n.out))
 	n.peers.Restore(in.Disk, spaces, n.overlay, n.membership().Cycle)
 	n.scheduler.Every(compareHeads, n.cfg.Period, n.out)
+	if n.cfg.Heartbeat > 0 {
+		n.scheduler.Every(beatBroadcast, n.cfg.Heartbeat, n.out)
+	}
 	n.maintainLinks()
 	n.startServices()
 }

@@ -27,6 +27,7 @@ const (
 	refreshEstimate
 	runModuleTimers
 	advanceVotes
+	beatBroadcast
 )
 
 // onTimer runs the job that is due. sendAnnouncements, requestOverdue and retryRemoteReads have no case: they only
@@ -42,8 +43,12 @@ func (n *Node) onTimer(in *step.Timer) {
 		return
 	}
 	switch job {
-	case compareHeads:
+	case beatBroadcast:
 		n.broadcast.Beat()
+	case compareHeads:
+		if n.cfg.Heartbeat == 0 {
+			n.broadcast.Beat()
+		}
 		if n.overlay.Expire(n.now.Mono, n.out) {
 			n.scheduler.Soon(maintainLinks, n.overlay.Wait(), n.out)
 		}

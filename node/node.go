@@ -58,6 +58,11 @@ type Config struct {
 	Leaf bool
 
 	Broadcast gossip.Policy // for links of protocol 3; without a strategy, the default policy applies
+	Heartbeat time.Duration // the interval of the broadcast strategy's heartbeat; 0 means Period
+
+	// Validation is CPU time that each operation from a peer costs before it is forwarded, on top of its signature.
+	// It stands for an application's checks in experiments.
+	Validation time.Duration
 
 	Models map[string][32]byte // the SHA-256 of the model of each compute kernel that needs one
 
@@ -166,7 +171,7 @@ type Node struct {
 	// Client requests.
 	routerSlot
 	instances     module.Instances
-	writeQueue    []queuedWrite // between steps, the first depends on an operation that is being committed
+	writeQueue    []queuedWrite // between steps, the first waits for an operation that is being committed
 	subscriptions []subscription
 	onEnd         map[uint64]func() // by request; see module.Host.OnEnd
 	refreshAt     time.Duration     // of the last timer that RefreshWithin has set

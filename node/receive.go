@@ -73,6 +73,9 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 			admitted = append(admitted, e)
 		}
 	}
+	if l != nil {
+		n.out.Cost += n.cfg.Validation * time.Duration(len(admitted))
+	}
 	if added := log.UnwantedBytes(peer) - max(unwanted, usefulWaitingBytes); added > 0 && l != nil {
 		n.overlay.NoteWaste(l, added)
 	}

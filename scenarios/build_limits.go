@@ -3,6 +3,7 @@ package scenarios
 import (
 	"math"
 	"math/bits"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -66,6 +67,9 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 
 		LongestSilence: timing.LongestSilence,
 		LongestWait:    timing.LongestWait,
+	}
+	if slices.ContainsFunc(b.releases(), func(r *release) bool { return !r.lacksSetting("Validation") }) {
+		t.Node.StepCPU += s.Node.Validation
 	}
 	b.addDeclaredLimits(t)
 	if page := spec.Page(s.Node); !b.hasCustomSeats() { // a user's wrapper need not forward sim.Pager

@@ -3,6 +3,7 @@ package scenarios
 import (
 	"math/rand/v2"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/internal/sigcache"
@@ -31,6 +32,10 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	adv := newAdversary(b.layout, seed)
 	window := b.rollbackWindow()
 	lowered := spec.LoweredLimits(b.scenario.Node)
+	var heartbeat time.Duration
+	if b.runsBuiltinStrategy("gossipsub") {
+		heartbeat = b.scenario.Node.Broadcast.Heartbeat
+	}
 	page := spec.Page(b.scenario.Node) // also for a compiled build with another default
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
@@ -42,6 +47,8 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		}
 		cfg.RollbackWindow = window
 		cfg.Limits = lowered
+		cfg.Validation = b.scenario.Node.Validation
+		cfg.Heartbeat = heartbeat
 		if cfg.Broadcast = b.policy; b.addresses != nil {
 			cfg.Signaling.Key = b.addresses[i]
 		}

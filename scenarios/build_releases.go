@@ -58,7 +58,10 @@ func (b *builder) checkRunnable(r *release) error {
 }
 
 // findsOwnPeers reports whether the release cannot be restricted to given peers.
-func (r *release) findsOwnPeers() bool { return r.build != nil && !r.build.Has("StaticPeers") }
+func (r *release) findsOwnPeers() bool { return r.lacksSetting("StaticPeers") }
+
+// lacksSetting reports whether the release is a compiled build without a field of node.Config.
+func (r *release) lacksSetting(name string) bool { return r.build != nil && !r.build.Has(name) }
 
 // checkSettings returns why a release cannot run with the scenario's node settings, or nil.
 func (b *builder) checkSettings(r *release) error {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 
@@ -96,8 +97,23 @@ func (b *builder) linkHosts(kind string, hosts []sim.HostID) (linkGraph, error) 
 	for _, h := range hosts {
 		g[h] = nil
 	}
+	if kind == "full" && len(hosts)-1 > maxLinks {
+		return nil, fmt.Errorf("topology: full gives each host %d links, over the limit of %d; use fewer nodes", len(hosts)-1, maxLinks)
+	}
+	width := int(math.Ceil(math.Sqrt(float64(len(hosts))))) // of a grid, which is filled row by row
 	for i, h := range hosts {
 		switch {
+		case kind == "full":
+			for _, earlier := range hosts[:i] {
+				g.link(earlier, h)
+			}
+		case kind == "grid":
+			if i%width > 0 {
+				g.link(hosts[i-1], h)
+			}
+			if i >= width {
+				g.link(hosts[i-width], h)
+			}
 		case kind == "star":
 			g.link(hosts[0], h)
 		case kind == "ring", kind == "line" && i+1 < len(hosts):

@@ -46,6 +46,8 @@ func TestTopologyFixesTheConnections(t *testing.T) {
 		"topology: Line": "ab bc cd de",
 		"topology: ring": "ab ae bc cd de",
 		"topology: star": "ab ac ad ae",
+		"topology: grid": "ab ad bc be de",
+		"topology: full": "ab ac ad ae bc bd be cd ce de",
 		"edges: [[a, c], [c, b], [d, c], [d, e]]": "ac bc cd de",
 	} {
 		for _, release := range []string{"2", "3"} {

@@ -19,23 +19,30 @@ import (
 // TestEverySettingTakesEffectOrWarns compares them with real runs.
 func settingRules() map[string]settingRule {
 	return map[string]settingRule{
-		"bandwidth":    ignoredBandwidth,
-		"congestion":   ignoredCongestion,
-		"transport":    ignoredTransport,
-		"latency":      ignoredLatency,
-		"kernel":       ignoredRelease,
-		"fanout":       ignoredFanout,
-		"page":         ignoredPage,
-		"limits":       ignoredLimits,
-		"strategy":     ignoredBroadcast,
-		"timeout":      ignoredBroadcast,
-		"threshold":    ignoredThreshold,
-		"idontwant":    ignoredIDontWant,
-		"device":       ignoredDevice,
-		"senders":      ignoredSenders,
-		"every":        ignoredInterval,
-		spec.ChecksKey: ignoredChecks,
-		excuses.Key:    ignoredExcuses,
+		"bandwidth":     ignoredBandwidth,
+		"congestion":    ignoredCongestion,
+		"transport":     ignoredTransport,
+		"latency":       ignoredLatency,
+		"kernel":        ignoredRelease,
+		"fanout":        ignoredFanout,
+		"page":          ignoredPage,
+		"limits":        ignoredLimits,
+		"strategy":      ignoredBroadcast,
+		"timeout":       ignoredBroadcast,
+		"threshold":     ignoredThreshold,
+		"idontwant":     ignoredIDontWant,
+		"mesh":          ignoredMesh,
+		"mesh-low":      ignoredMesh,
+		"mesh-high":     ignoredMeshLimit,
+		"mesh-lazy":     ignoredMesh,
+		"heartbeat":     ignoredGossipSub,
+		"flood-publish": ignoredGossipSub,
+		"validation":    ignoredValidation,
+		"device":        ignoredDevice,
+		"senders":       ignoredSenders,
+		"every":         ignoredInterval,
+		spec.ChecksKey:  ignoredChecks,
+		excuses.Key:     ignoredExcuses,
 	}
 }
 
@@ -137,6 +144,8 @@ func ignoredFanout(b *builder, _ string) IgnoredSetting {
 		return inPart(fmt.Sprintf("it asks for %d neighbours, and a node has only %s", neighbours, plural.Count(peers, "peer")))
 	case isAtFloor:
 		return inPart(fmt.Sprintf("a node keeps at least %d neighbours, which is node.receipts + 2", neighbours))
+	case node.Strategy == "gossipsub" && neighbours > 3*node.Fanout:
+		return inPart(fmt.Sprintf("a node keeps at least %d neighbours, for its mesh", neighbours))
 	case node.Strategy == "gossipsub" && neighbours < 3*node.Fanout:
 		return inPart(fmt.Sprintf("a node keeps at most %d neighbours", neighbours))
 	}
@@ -175,12 +184,16 @@ func ignoredBroadcast(b *builder, _ string) IgnoredSetting {
 
 // onlyForStrategy is the rule for a parameter of one built-in strategy, which a custom one of the same name replaces.
 func (b *builder) onlyForStrategy(name string) IgnoredSetting {
-	running := spec.BroadcastFigures(b.scenario.Node).Strategy
-	isCustom := b.settings.Strategies[running] != nil || spec.ExtensionsOf(&b.scenario).Strategies[running] != nil
-	if running != name || isCustom {
+	if !b.runsBuiltinStrategy(name) {
+		running := spec.BroadcastFigures(b.scenario.Node).Strategy
 		return overridden(fmt.Sprintf("only the built-in strategy %s reads it, and the nodes run %s", name, running))
 	}
 	return IgnoredSetting{}
+}
+
+func (b *builder) runsBuiltinStrategy(name string) bool {
+	isCustom := b.settings.Strategies[name] != nil || spec.ExtensionsOf(&b.scenario).Strategies[name] != nil
+	return spec.BroadcastFigures(b.scenario.Node).Strategy == name && !isCustom
 }
 
 func ignoredThreshold(b *builder, value string) IgnoredSetting {
@@ -191,6 +204,38 @@ func ignoredIDontWant(b *builder, value string) IgnoredSetting {
 	neverSends := func(r *release) bool { return lacksBroadcast(r) || r.Compiled && r.Protocol < wire.V5 }
 	x := b.nodesMissed(neverSends).because("builds before v0.3 and node releases before 3 send no IDONTWANT")
 	return cmp.Or(b.onlyForStrategy("gossipsub"), x)
+}
+
+// ignoredGossipSub is the rule for the parameters that came with node.Config.Heartbeat.
+func ignoredGossipSub(b *builder, _ string) IgnoredSetting {
+	hasFixed := func(r *release) bool { return lacksBroadcast(r) || r.lacksSetting("Heartbeat") }
+	x := b.nodesMissed(hasFixed).because("builds up to v0.6 and node releases before 3 lack that parameter")
+	return cmp.Or(b.onlyForStrategy("gossipsub"), x)
+}
+
+// mostNeighbours returns how many neighbours a node can have in a space.
+func (b *builder) mostNeighbours() int {
+	return min(spec.MembershipOf(b.scenario.Node).Active, len(b.layout.hosts)-1)
+}
+
+func ignoredMesh(b *builder, value string) IgnoredSetting {
+	x := ignoredGossipSub(b, value)
+	if size, _ := quantity.Int(value); x.Why == "" && size > b.mostNeighbours() {
+		return inPart("a node has at most " + plural.Count(b.mostNeighbours(), "neighbour"))
+	}
+	return x
+}
+
+func ignoredMeshLimit(b *builder, value string) IgnoredSetting {
+	x := ignoredGossipSub(b, value)
+	if size, _ := quantity.Int(value); x.Why == "" && size > b.mostNeighbours() {
+		return unused("no mesh can reach it, since a node has at most " + plural.Count(b.mostNeighbours(), "neighbour"))
+	}
+	return x
+}
+
+func ignoredValidation(b *builder, _ string) IgnoredSetting {
+	return b.nodesMissed(func(r *release) bool { return r.lacksSetting("Validation") }).because("builds up to v0.6 lack that parameter")
 }
 
 func ignoredDevice(b *builder, _ string) IgnoredSetting {

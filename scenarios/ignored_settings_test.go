@@ -148,6 +148,30 @@ func settingCases() map[string][]settingCase {
 			{want: isOverruled, values: "on off"},
 			{want: isOverruled, values: "on off", others: "strategy=gossipsub", against: "v0.2", keys: "node: {kernel: 4}"},
 		},
+		"mesh": {
+			{want: takesEffect, values: "2 4", others: "strategy=gossipsub"},
+			{want: isPartial, values: "6 8", others: "strategy=gossipsub mesh-low=1"},
+			{want: isOverruled, values: "2 4"},
+			{want: isOverruled, values: "2 4", others: "strategy=gossipsub", against: "v0.2", keys: "node: {kernel: 4}"},
+		},
+		"mesh-low": {{want: takesEffect, values: "1 4", others: "strategy=gossipsub mesh=4"}},
+		"mesh-high": {
+			{want: takesEffect, values: "2 5", others: "strategy=gossipsub mesh=2"},
+			{want: isUnused, values: "6 8", others: "strategy=gossipsub"},
+		},
+		"mesh-lazy": {{want: takesEffect, values: "1 3", others: "strategy=gossipsub mesh=2"}},
+		"heartbeat": {
+			{want: takesEffect, values: "700ms 2s", others: "strategy=gossipsub"},
+			{want: isOverruled, values: "700ms 2s"},
+		},
+		"flood-publish": {
+			{want: takesEffect, values: "on off", others: "strategy=gossipsub mesh=2"},
+			{want: isOverruled, values: "on off"},
+		},
+		"validation": {
+			{want: takesEffect, values: "0s 12ms"},
+			{want: isOverruled, values: "0s 12ms", against: "v0.2", keys: "node: {kernel: 4}"},
+		},
 		"device": {
 			{want: takesEffect, values: "desktop phone", keys: someTasks},
 			{want: isUnused, values: "desktop phone", keys: groupsWith("device: laptop", "")},

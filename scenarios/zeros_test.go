@@ -165,7 +165,7 @@ func TestZeroAtEverySetKey(t *testing.T) {
 		}
 	}
 	slices.Sort(accepted)
-	const want = "broadcasts bytes far limit loss near operations senders tasks threshold"
+	const want = "broadcasts bytes far limit loss near operations senders tasks threshold validation"
 	if got := strings.Join(accepted, " "); got != want {
 		t.Errorf("want 0 to have a meaning at %s, got %s", want, got)
 	}

@@ -13,11 +13,8 @@ import (
 // GossipSub parameters, with the values of its specification.
 const (
 	meshDegree            = 6  // D
-	meshLow               = 4  // D_lo
-	meshHigh              = 12 // D_hi
 	meshByScore           = 4  // D_score: peers kept for their score when the mesh is cut down; the rest are random
 	meshOutbound          = 2  // D_out: mesh peers that this node chose itself, which Sybils cannot displace
-	lazyDegree            = 6  // D_lazy
 	gossipDivisor         = 4  // 1/GossipFactor
 	gossipWindows         = 3  // mcache_gossip, in heartbeats
 	prunePeers            = 16 // PrunePeers
@@ -26,31 +23,51 @@ const (
 	opportunisticPeers    = 2  // peers per opportunistic graft
 )
 
+// Mesh holds the sizes of a GossipSub mesh. A zero field means its default, which for the default degree is the specification's.
+type Mesh struct {
+	Degree int // D: what a mesh that is out of bounds is brought to; 0 means 6
+	Low    int // D_lo, at most Degree; 0 means two thirds of it, rounded up
+	High   int // D_hi, at least Degree; 0 means twice that
+	Lazy   int // D_lazy: the least number of peers outside the mesh that get announcements; 0 means Degree
+}
+
+// WithDefaults returns the sizes with the defaults filled in.
+func (m Mesh) WithDefaults() Mesh {
+	d := cmp.Or(m.Degree, meshDegree)
+	return Mesh{Degree: d, Low: cmp.Or(m.Low, (2*d+2)/3), High: cmp.Or(m.High, 2*d), Lazy: cmp.Or(m.Lazy, d)}
+}
+
+// outbound returns D_out, which the specification keeps below D_lo and within half of D.
+func (m Mesh) outbound() int { return min(meshOutbound, m.Low-1, m.Degree/2) }
+
 // GossipSub sends operations over a mesh of about six neighbours, and announces recent ones to some others at each
 // heartbeat (libp2p's gossipsub v1.1, with v1.2's IDONTWANT for large operations). It needs an active view of about
 // twice the mesh size. Peers from peer exchange only enter the passive view, since the overlay decides whom to dial.
 type GossipSub struct {
-	NoIDontWant bool // it sends no IDONTWANT, as v1.1
+	NoIDontWant    bool // it sends no IDONTWANT, as v1.1
+	NoFloodPublish bool // the node's own operations go only to its mesh, as in v1.0
+	Mesh           Mesh
 
 	scores  scores
 	windows [gossipWindows][]wire.Mention // operations spread in each recent heartbeat interval
 	beats   int
 }
 
-// Spread implements Strategy. The node's own operations are flooded.
+// Spread implements Strategy. The node's own operations are flooded, unless NoFloodPublish is set.
 func (s *GossipSub) Spread(t *Topic, r *Rumour) {
 	s.windows[s.beats%gossipWindows] = append(s.windows[s.beats%gossipWindows], r.Mention())
 	s.scores.validated(t, r)
 	if r.From != nil && !r.waited {
 		s.decline(t, r)
 	}
+	floods := r.Hops == 0 && !r.Stray && !s.NoFloodPublish
 	for _, p := range t.Peers {
 		x := s.scores.of(p)
 		switch {
 		case p == r.From:
 			x.firstDeliveries++
 		case x.declined(r.ID):
-		case p.Eager, r.Hops == 0 && !r.Stray && x.value >= publishThreshold:
+		case p.Eager, floods && x.value >= publishThreshold:
 			t.Push(p, r)
 		}
 	}
@@ -106,7 +123,7 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 		if early {
 			x.behaviourPenalty++
 		}
-		full := !p.Eager && !t.Outbound(p) && countMesh(t, func(*Peer) bool { return true }) >= meshHigh
+		full := !p.Eager && !t.Outbound(p) && countMesh(t, func(*Peer) bool { return true }) >= s.Mesh.WithDefaults().High
 		if p.Eager = true; early || x.value < 0 {
 			s.prune(t, p)
 		} else if full {
@@ -118,6 +135,7 @@ func (s *GossipSub) Hear(t *Topic, e Event) {
 // heartbeat keeps the mesh within its bounds and free of negatively scored peers, and gossips to some peers outside it.
 func (s *GossipSub) heartbeat(t *Topic) {
 	s.beats++
+	size := s.Mesh.WithDefaults()
 	s.scores.refresh(t, s.beats%gossipWindows)
 	for _, p := range s.selectPeers(t, true, func(_ *Peer, x *score) bool { return x.value < 0 }) {
 		s.prune(t, p)
@@ -125,16 +143,16 @@ func (s *GossipSub) heartbeat(t *Topic) {
 	mesh := s.selectPeers(t, true, func(*Peer, *score) bool { return true })
 	slices.SortStableFunc(mesh, func(a, b *Peer) int { return cmp.Compare(s.scores.of(b).value, s.scores.of(a).value) })
 	switch {
-	case len(mesh) < meshLow:
-		s.graft(t, meshDegree-len(mesh), func(_ *Peer, v float64) bool { return v >= 0 })
-	case len(mesh) > meshHigh:
-		shuffle(t, mesh[meshByScore:])
-		for i, front := 0, 0; i < len(mesh) && front < meshOutbound; i++ {
+	case len(mesh) < size.Low:
+		s.graft(t, size.Degree-len(mesh), func(_ *Peer, v float64) bool { return v >= 0 })
+	case len(mesh) > size.High:
+		shuffle(t, mesh[min(meshByScore, size.Degree):])
+		for i, front := 0, 0; i < len(mesh) && front < size.outbound(); i++ {
 			if p := mesh[i]; t.Outbound(p) {
 				mesh, front = slices.Insert(slices.Delete(mesh, i, i+1), 0, p), front+1
 			}
 		}
-		for _, p := range mesh[meshDegree:] {
+		for _, p := range mesh[size.Degree:] {
 			s.prune(t, p, s.exchangePeers(t, p)...)
 		}
 	case s.beats%opportunisticInterval == 0:
@@ -142,12 +160,12 @@ func (s *GossipSub) heartbeat(t *Topic) {
 			s.graft(t, opportunisticPeers, func(_ *Peer, v float64) bool { return v > median })
 		}
 	}
-	if lacks := meshOutbound - countMesh(t, t.Outbound); lacks > 0 {
+	if lacks := size.outbound() - countMesh(t, t.Outbound); lacks > 0 {
 		s.graft(t, lacks, func(p *Peer, v float64) bool { return v >= 0 && t.Outbound(p) })
 	}
 	lazy := s.selectPeers(t, false, func(_ *Peer, x *score) bool { return x.value >= gossipThreshold })
 	for _, m := range slices.Concat(s.windows[:]...) {
-		for _, p := range lazy[:min(len(lazy), max(lazyDegree, len(lazy)/gossipDivisor))] {
+		for _, p := range lazy[:min(len(lazy), max(size.Lazy, len(lazy)/gossipDivisor))] {
 			t.Announce(p, m)
 		}
 	}

@@ -129,7 +129,7 @@ func TestOutboundQuota(t *testing.T) {
 		for _, line := range []string{"gossip 11 a", "gossip 12 b", "gossip 13 c", "gossip 14 d"} {
 			c.do(line)
 		}
-		want := meshHigh
+		want := Mesh{}.WithDefaults().High
 		if ownGraft {
 			graft(c.topics[0].Peers[0].Link)
 			graft(c.topics[0].Peers[1].Link)

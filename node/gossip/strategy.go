@@ -32,7 +32,7 @@ type Event struct {
 type EventKind uint8
 
 const (
-	Heartbeat EventKind = iota // no peer: one of the node's periods has passed
+	Heartbeat EventKind = iota // no peer: the node's heartbeat interval has passed
 	Joined                     // it entered the active view
 	Left                       // it left the active view and must be sent nothing more
 	Duplicate                  // it sent an operation that broadcast had already delivered

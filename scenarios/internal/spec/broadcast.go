@@ -21,6 +21,24 @@ type Broadcast struct {
 	Unsurveyed bool          `yaml:"unsurveyed,omitempty"` // for plumtree: do not rebuild a changed tree every minute
 
 	NoIDontWant bool `yaml:"no_idontwant,omitempty"` // for gossipsub: send no IDONTWANT for operations above 1 KiB, as in version 1.1
+
+	NoFloodPublish bool          `yaml:"no_flood_publish,omitempty"` // for gossipsub: an author sends only to its mesh, and not to all its neighbours
+	Heartbeat      time.Duration `yaml:"heartbeat,omitempty"`        // for gossipsub: interval of mesh upkeep and announcements; 0 means node.gossip
+
+	Mesh     int `yaml:"mesh,omitempty"`      // for gossipsub: the mesh size D, which also raises the default of membership.active to twice that; 0 means 6
+	MeshLow  int `yaml:"mesh_low,omitempty"`  // for gossipsub: D_lo, below which a mesh grows to D; 0 means two thirds of mesh
+	MeshHigh int `yaml:"mesh_high,omitempty"` // for gossipsub: D_hi, above which a mesh is cut to D; 0 means twice mesh
+	MeshLazy int `yaml:"mesh_lazy,omitempty"` // for gossipsub: D_lazy, the least number of other neighbours that get announcements; 0 means mesh
+}
+
+// maxActive is the largest active view.
+const maxActive = 100
+
+// MeshOf returns GossipSub's mesh sizes with the defaults filled in.
+func MeshOf(n Node) gossip.Mesh { return n.Broadcast.mesh() }
+
+func (b Broadcast) mesh() gossip.Mesh {
+	return gossip.Mesh{Degree: b.Mesh, Low: b.MeshLow, High: b.MeshHigh, Lazy: b.MeshLazy}.WithDefaults()
 }
 
 // Strategies maps the names that node.strategy accepts to constructors. A node calls one once for each of its spaces.
@@ -43,8 +61,10 @@ func builtinStrategies(n Node) Strategies {
 		rebuildEvery = 0
 	}
 	return Strategies{
-		"flood":     func() gossip.Strategy { return gossip.Flood{} },
-		"gossipsub": func() gossip.Strategy { return &gossip.GossipSub{NoIDontWant: n.Broadcast.NoIDontWant} },
+		"flood": func() gossip.Strategy { return gossip.Flood{} },
+		"gossipsub": func() gossip.Strategy {
+			return &gossip.GossipSub{NoIDontWant: n.Broadcast.NoIDontWant, NoFloodPublish: n.Broadcast.NoFloodPublish, Mesh: MeshOf(n)}
+		},
 		"plumtree": func() gossip.Strategy {
 			return &gossip.Plumtree{Threshold: n.Broadcast.Threshold, Survey: rebuildEvery}
 		},
@@ -77,7 +97,13 @@ func (b Broadcast) check() error {
 	if b.Unbatched && b.Batch != 0 {
 		return fmt.Errorf("node.broadcast: batch %v contradicts unbatched; set only one", b.Batch)
 	}
+	mesh := b.mesh()
 	return cmp.Or(
+		InRange("node.broadcast.mesh", mesh.Degree, 1, maxActive),
+		InRange("node.broadcast.mesh_low", mesh.Low, 1, mesh.Degree),
+		InRange("node.broadcast.mesh_high", mesh.High, mesh.Degree, 2*maxActive),
+		InRange("node.broadcast.mesh_lazy", mesh.Lazy, 1, maxActive),
+		InRange("node.broadcast.heartbeat", cmp.Or(b.Heartbeat, time.Second), 10*time.Millisecond, time.Minute),
 		InRange("node.broadcast.timeout", cmp.Or(b.Timeout, time.Second), time.Millisecond, time.Minute),
 		InRange("node.broadcast.batch", b.Batch, 0, time.Minute),
 		InRange("node.broadcast.threshold", b.Threshold, 0, 1000),

@@ -67,7 +67,7 @@ func GossipPeriod(n Node) time.Duration {
 func MembershipOf(n Node) Membership {
 	m := n.Membership
 	if n.Strategy == "gossipsub" { // it needs neighbours for its mesh, and as many more to gossip to
-		m.Active = cmp.Or(m.Active, min(3*Fanout(n), 100))
+		m.Active = cmp.Or(m.Active, min(max(3*Fanout(n), 2*n.Broadcast.Mesh), maxActive))
 	}
 	return Membership{cmp.Or(m.Active, max(Fanout(n)+1, n.Quorum()+2)), cmp.Or(m.Passive, 30), cmp.Or(m.Cycle, Timing().ShuffleCycle)}
 }

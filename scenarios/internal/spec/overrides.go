@@ -1,6 +1,7 @@
 package spec
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -133,7 +134,17 @@ func keys(s *Scenario) []key {
 			!s.Node.Broadcast.NoIDontWant, setIDontWant)
 		add("timeout", "how long a node waits for an announced operation before requesting it",
 			BroadcastFigures(s.Node).Timeout, setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Timeout }))
+		mesh := MeshOf(s.Node)
+		add("mesh", "GossipSub's mesh size D", mesh.Degree, setMeshSize(func(b *Broadcast) *int { return &b.Mesh }))
+		add("mesh-low", "GossipSub's D_lo; by default two thirds of mesh", mesh.Low, setMeshSize(func(b *Broadcast) *int { return &b.MeshLow }))
+		add("mesh-high", "GossipSub's D_hi; by default twice mesh", mesh.High, setMeshSize(func(b *Broadcast) *int { return &b.MeshHigh }))
+		add("mesh-lazy", "GossipSub's D_lazy; by default mesh", mesh.Lazy, setMeshSize(func(b *Broadcast) *int { return &b.MeshLazy }))
+		add("heartbeat", "GossipSub's heartbeat interval; by default gossip", cmp.Or(s.Node.Broadcast.Heartbeat, GossipPeriod(s.Node)),
+			setDuration(func(s *Scenario) *time.Duration { return &s.Node.Broadcast.Heartbeat }))
+		add("flood-publish", "whether an author under GossipSub sends to all its neighbours: true or false",
+			!s.Node.Broadcast.NoFloodPublish, setFloodPublish)
 	}
+	add("validation", "CPU time that a node spends on each operation from a peer before it forwards it", s.Node.Validation, setValidation)
 	if External(s) {
 		general := []string{ChecksKey, "duration", "sample", "fanout", "latency", "loss", "bandwidth", "congestion", "transport"}
 		all = slices.DeleteFunc(all, func(k key) bool { return !slices.Contains(general, k.Name) })
@@ -279,4 +290,31 @@ func setIDontWant(s *Scenario, v string) error {
 	on, err := quantity.Bool(v)
 	s.Node.Broadcast.NoIDontWant = !on
 	return err
+}
+
+func setFloodPublish(s *Scenario, v string) error {
+	on, err := quantity.Bool(v)
+	s.Node.Broadcast.NoFloodPublish = !on
+	return err
+}
+
+// setMeshSize leaves the upper bound, which depends on the other sizes, to CheckBounds.
+func setMeshSize(field func(*Broadcast) *int) setter {
+	return func(s *Scenario, v string) error {
+		n, err := quantity.Int(v)
+		if err != nil || n < 1 {
+			return fmt.Errorf("%q is not a positive count", v)
+		}
+		*field(&s.Node.Broadcast) = n
+		return nil
+	}
+}
+
+func setValidation(s *Scenario, v string) error {
+	d, err := quantity.Duration(v)
+	if err != nil || d < 0 {
+		return fmt.Errorf("%q is not a duration such as 12ms", v)
+	}
+	s.Node.Validation = d
+	return nil
 }

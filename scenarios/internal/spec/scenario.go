@@ -65,7 +65,7 @@ type Scenario struct {
 
 	Rollout *Rollout `yaml:"rollout,omitempty"` // releases that the developer publishes during the run, and launchers that install them
 
-	Topology string     `yaml:"topology,omitempty"` // the only links that honest nodes open: line, ring, star or edges; empty means edges if there are any, and otherwise that nodes find their own peers
+	Topology string     `yaml:"topology,omitempty"` // the only links that honest nodes open: line, ring, star, grid, full or edges; empty means edges if there are any, and otherwise that nodes find their own peers
 	Edges    [][]string `yaml:"edges,omitempty"`    // the links of the topology edges, as pairs of groups or host numbers
 
 	Rates []Rate `yaml:"rates,omitempty"` // the rates of single sites and links
@@ -133,6 +133,8 @@ type Node struct {
 
 	Strategy  string    `yaml:"strategy,omitempty"`  // broadcast from release 3 on, which is plumtree, flood, gossipsub or one added from Go; empty means plumtree
 	Broadcast Broadcast `yaml:"broadcast,omitempty"` // timing of that broadcast
+
+	Validation time.Duration `yaml:"validation,omitempty"` // CPU time that a node spends on each operation from a peer before it forwards it
 
 	Receipts int `yaml:"receipts,omitempty"`           // receipts from other hosts that make an operation durable; 0 means 2
 	Shelf    int `yaml:"shelf,omitempty" unit:"bytes"` // size of the remote-space cache in bytes; with 0 a host knows only its own spaces

@@ -10,7 +10,7 @@ import (
 )
 
 // Topologies returns the values of Scenario.Topology.
-func Topologies() []string { return []string{"line", "ring", "star", "edges"} }
+func Topologies() []string { return []string{"line", "ring", "star", "grid", "full", "edges"} }
 
 // TopologyOf returns the scenario's fixed topology, or "" if nodes find their own peers.
 func TopologyOf(s *Scenario) string {

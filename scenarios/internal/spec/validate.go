@@ -132,6 +132,7 @@ func CheckBounds(s *Scenario) error {
 		s.checkServers(),
 		InRange("node.kernel", int(s.Node.Kernel), 0, wire.Newest),
 		s.Node.Broadcast.check(),
+		InRange("node.validation", s.Node.Validation, 0, time.Second),
 		s.Node.Limits.check("node.limits."),
 		InRange("node.rollback_window", s.Node.RollbackWindow, 0, 366*24*time.Hour),
 		InRange("node.fanout", s.Node.Fanout, 0, 64),

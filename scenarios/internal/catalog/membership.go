@@ -13,6 +13,8 @@ func membershipTopic() Topic {
 		portable(manySpaces()), portable(manyCircles()), portable(pairs()), portable(slowGossip()),
 		newestOnly(SteadyGossip()), newestOnly(slowUplinks()), newestOnly(hyparviewPaper()),
 		newestOnly(plumtreePaper()), newestOnly(reloadAlone()), newestOnly(tunnel()),
+		newestOnly(hyparviewFailure()), newestOnly(maelstromGrid()), newestOnly(maelstromLine()), newestOnly(maelstromFull()),
+		newestOnly(wakuShadow()),
 	}}
 }
 

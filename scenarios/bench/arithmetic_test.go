@@ -189,7 +189,7 @@ func TestRecoveryRowsByHand(t *testing.T) {
 // Four tasks on five honest workers, with every result audited. No worker does enough of them to be trusted.
 func TestEveryTasksRowByHand(t *testing.T) {
 	executions := map[string]float64{"quorum-2": 2, "quorum-3": 3, "boinc": 2, "adaptive": 2, "spot-check": 2, "validator": 2, "bisection": 2}
-	for _, s := range taskStrategies() {
+	for _, s := range taskStrategies(benchAudit) {
 		for _, s.tasks.Burst = range []int{1, 4} {
 			if s.tasks.Audit != nil && *s.tasks.Audit > 0 {
 				s.tasks.Audit = new(1.0)

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"math"
 	"math/bits"
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
@@ -68,7 +67,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		LongestSilence: timing.LongestSilence,
 		LongestWait:    timing.LongestWait,
 	}
-	if slices.ContainsFunc(b.releases(), func(r *release) bool { return !r.lacksSetting("Validation") }) {
+	if s.Node.Validation > 0 && !ignoredValidation(b, "").Overridden {
 		t.Node.StepCPU += s.Node.Validation
 	}
 	b.addDeclaredLimits(t)

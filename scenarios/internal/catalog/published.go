@@ -80,7 +80,7 @@ func wakuShadow() Scenario {
 // It covers VM-6, SIM-8, I9.
 func hyparviewFailure() Scenario {
 	s := PaperFailure(0.9)
-	s.Name, s.About = "hyparview-failure", "Repeats the failure experiment of the HyParView paper: 90% of the nodes fail at once. The others then flood their active views."
+	s.Name, s.About = "hyparview-failure", "Repeats HyParView's experiment in which 90% of the nodes fail at once. The others then flood their active views."
 	s.Nodes, s.Node.Strategy = 1000, "flood"
 	s.Groups = []Group{owners(), {Name: "people", Role: "member"}, {Name: "doomed", Share: 0.85}, {Name: "contacts", Share: 0.05}}
 	s.Node.Contacts = "contacts"

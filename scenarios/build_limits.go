@@ -68,6 +68,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		LongestWait:    timing.LongestWait,
 	}
 	if s.Node.Validation > 0 && !ignoredValidation(b, "").Overridden {
+		t.Node.Validation = s.Node.Validation
 		t.Node.StepCPU += s.Node.Validation
 	}
 	b.addDeclaredLimits(t)

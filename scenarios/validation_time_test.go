@@ -39,3 +39,13 @@ func TestValidationDelaysEveryHop(t *testing.T) {
 		t.Errorf("50 ms at each of three hosts added %v", added)
 	}
 }
+
+// TestValidationMayOverloadACPU has operations arrive five times as fast as they are validated, so that timers fire late.
+func TestValidationMayOverloadACPU(t *testing.T) {
+	s := parsed(t, `{duration: 10s, network: {latency: 10ms}, node: {validation: 50ms},
+		groups: [{name: a, count: 1, role: owner}, {name: b, count: 4, role: member}],
+		work: {kind: broadcasts, groups: a, begin: 3s, every: 10ms, operations: 60}}`)
+	if err := Check(s, Settings{Seed: 1}); err != nil {
+		t.Error(err)
+	}
+}

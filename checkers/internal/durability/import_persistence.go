@@ -24,6 +24,10 @@ type unflushed struct {
 
 	first *trackedOp    // the operation from a neighbour that has waited longest
 	since time.Duration // when first was applied
+	count int           // operations applied in that step and since
+
+	lastStep sim.Key // that applied an operation
+	inStep   int     // how many it has applied
 }
 
 // onRequest records the step in which a host imports a file.
@@ -40,11 +44,16 @@ func (d *Checker) onRequest(e *sim.Event, in *step.Request) {
 // onApplied records an operation that a host applies.
 func (d *Checker) onApplied(e *sim.Event, id decode.Key) {
 	k := &d.hosts[e.Host].unflushed
+	if k.lastStep != e.Key {
+		k.lastStep, k.inStep = e.Key, 0
+	}
 	if k.first == nil && e.Key.Src != e.Host && e.Key.Src != 0 && d.History.Truth.Host(e.Host).Honest {
 		if p := d.tracked[id]; p != nil && !d.hosts[e.Host].found.Has(p.number) {
-			k.first, k.since = p, e.Key.At
+			k.first, k.since, k.count = p, e.Key.At, k.inStep
 		}
 	}
+	k.count++
+	k.inStep++
 	if k.step == e.Key {
 		k.cost++
 	}
@@ -73,14 +82,15 @@ func (d *Checker) onWrite(e *sim.Event, ops []*trackedOp) {
 func (d *Checker) checkBatchFlush(e *sim.Event, k *unflushed) {
 	n, now := &d.History.Truth.Node, e.Key.At
 	refused := d.History.CommitRefusedAt[e.Host].At
+	limit := n.BatchFlush + time.Duration(k.count)*n.Validation // the timer waits for the CPU
 	switch {
-	case now <= k.since+n.BatchFlush+truth.TimerSlack:
+	case now <= k.since+limit+truth.TimerSlack:
 		d.props.batchFlush.Check()
 	default:
-		wasPaused := now <= d.History.Truth.Clock(e.Host, truth.Timers).Deadline(k.since, n.BatchFlush+truth.TimerSlack)
+		wasPaused := now <= d.History.Truth.Clock(e.Host, truth.Timers).Deadline(k.since, limit+truth.TimerSlack)
 		wasRefused := refused != 0 && refused+n.Retry >= k.since
 		excuse := cmp.Or(d.props.excuses.paused.If(wasPaused), d.props.excuses.commitRefused.If(wasRefused))
-		d.props.batchFlush.FailUnless(excuse, report.On(e, e.Host).Ops(k.first.op.ID).Want("at most %v", n.BatchFlush).Got("%v", now-k.since),
+		d.props.batchFlush.FailUnless(excuse, report.On(e, e.Host).Ops(k.first.op.ID).Want("at most %v", limit).Got("%v", now-k.since),
 			"host %d was late to begin writing operation %s, which it applied at %v", e.Host, k.first.op, k.since)
 	}
 	k.first = nil

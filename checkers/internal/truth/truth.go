@@ -181,6 +181,7 @@ type NodeFigures struct {
 	DiskStrict   time.Duration // the longest strict commit
 	StepCPU      time.Duration // the most virtual CPU time of one step
 	OperationCPU time.Duration // what each operation of an imported file adds to that
+	Validation   time.Duration // what the scenario makes each operation from a peer cost, beyond the usual
 	Waiting      int           // the limit on one peer's operations in one space that wait for their parents
 	Timers       int           // the limit on pending timers
 	Debts        int           // the limit on pending receipts for one connection

@@ -14,7 +14,7 @@ func instantDisk() Disk { return Disk{Strict: time.Nanosecond} }
 
 // maelstrom floods a fixed topology of 25 nodes, as the chapter on broadcast performance in the manual of jepsen-io/maelstrom
 // does. Its stable latency is the time until all nodes have a broadcast, as far as reads show it. The rate here is a fifth of its
-// 50 broadcasts a second, at which a few copies would wait for send credit, and be cancelled when their peer sends one first.
+// 50 broadcasts a second, so that no copy waits in an outbox, where it is cancelled if the peer sends its own first.
 func maelstrom(name, about, topology string, latency time.Duration, messages float64, median, longest time.Duration) Scenario {
 	s := base(name, about)
 	s.Nodes, s.Duration, s.Topology = 25, 20*time.Second, topology

@@ -67,6 +67,10 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		LongestSilence: timing.LongestSilence,
 		LongestWait:    timing.LongestWait,
 	}
+	if s.Node.Validation > 0 && !ignoredValidation(b, "").Overridden {
+		t.Node.Validation = s.Node.Validation
+		t.Node.StepCPU += s.Node.Validation
+	}
 	b.addDeclaredLimits(t)
 	if page := spec.Page(s.Node); !b.hasCustomSeats() { // a user's wrapper need not forward sim.Pager
 		t.Node.Boot = checkers.BootFigures{

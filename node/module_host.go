@@ -38,6 +38,7 @@ func (n *Node) asHost() interface {
 	module.Host
 	module.Clock
 	module.Rosters
+	module.OtherSpaces
 	module.Worker
 	module.Network
 	content.Provider

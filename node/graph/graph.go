@@ -56,6 +56,7 @@ type Graph struct {
 
 	unlinked map[uint32]uint32 // how many relations each element has lost; see EndsMark
 
+	changes      uint64   // see Changes
 	changed      []uint32 // elements changed since the last Drain
 	changedSet   bitset   // the same, as a set
 	watches      []*Watch
@@ -96,13 +97,13 @@ func (g *Graph) Clear() {
 	g.Drain()
 	watches, secret, indexed := g.watches, g.secret, g.fullText != nil
 	lenses, order, schema, clears := g.lenses, g.order, g.schema, g.clears
-	times := g.times
+	times, changes := g.times, g.changes
 	kept := g.placeholders
 	*g = *Over(g.log, g.known)
 	if kept != nil {
 		g.KeepPlaceholders(kept.ignores)
 	}
-	g.clears = clears + 1
+	g.clears, g.changes = clears+1, changes
 	g.OrderBy(times)
 	g.ReadThrough(lenses, order)
 	g.ReadAs(schema)
@@ -301,6 +302,7 @@ func (g *Graph) touch(e uint32) {
 
 // notify queues an element for the subscriptions, if there are any.
 func (g *Graph) notify(e uint32) {
+	g.changes++
 	if len(g.watches) > 0 && g.changedSet.add(e) {
 		g.changed = append(g.changed, e)
 	}

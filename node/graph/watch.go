@@ -27,6 +27,9 @@ func (g *Graph) Unsubscribe(w *Watch) {
 	g.watches = slices.DeleteFunc(g.watches, func(x *Watch) bool { return x == w })
 }
 
+// Changes returns a number that grows whenever a subscription to all elements would be notified, even if there is none.
+func (g *Graph) Changes() uint64 { return g.changes }
+
 // Take returns the elements that Drain has delivered to the subscription since the last Take, in order of change.
 func (w *Watch) Take() []op.Element {
 	c := w.changed

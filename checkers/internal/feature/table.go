@@ -42,6 +42,7 @@ const (
 	References
 	ChatNotifications
 	GoalCreators
+	LinksBetweenSpaces
 
 	Checkpoints
 	Erasure
@@ -109,6 +110,7 @@ var table = [count]Row{
 	References:             {"References", 6, 1},
 	ChatNotifications:      {"ChatNotifications", 6, 1},
 	GoalCreators:           {"GoalCreators", 6, 1},
+	LinksBetweenSpaces:     {"LinksBetweenSpaces", 6, 1},
 
 	Checkpoints:       {"Checkpoints", 6, 3},
 	Erasure:           {"Erasure", 6, 3},

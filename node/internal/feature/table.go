@@ -44,6 +44,7 @@ const (
 	References
 	ChatNotifications
 	GoalCreators
+	LinksBetweenSpaces
 
 	Checkpoints
 	Erasure
@@ -111,6 +112,7 @@ var table = [count]Row{
 	References:             {"References", 6, op.CharterV1, "After v0.4, gossip only names what a receipt request carried"},
 	ChatNotifications:      {"ChatNotifications", 6, op.CharterV1, "After v0.5, a message is one [notification](apps/hub.md#events), which reading it in Chat marks as read"},
 	GoalCreators:           {"GoalCreators", 6, op.CharterV1, "After v0.5, the views of Goals show creators"},
+	LinksBetweenSpaces:     {"LinksBetweenSpaces", 6, op.CharterV1, "After v0.6, a [link](apps.md#links-between-spaces) can name an element of another space"},
 
 	Checkpoints:       {"Checkpoints", 6, op.CharterV3, "[Checkpoints](checkpoints.md), and final replies"},
 	Erasure:           {"Erasure", 6, op.CharterV3, "[Erasure](erasure.md) of deleted text"},

@@ -99,10 +99,10 @@ type project struct {
 
 func (p project) object() kit.Object { return kit.Object{"goal": orNull(p.goal), "name": p.name} }
 
-// channelProject returns the live goal with the newest link from a channel, or else the name that the channel was given.
+// channelProject returns the live goal of its own space with the newest link from a channel, or else the name that it was given.
 func channelProject(s *kit.Space, channel op.Element) project {
 	for _, link := range slices.Backward(s.ListLinks(channel)) {
-		if link.Direction == "out" && link.Type == "Goal" {
+		if link.Direction == "out" && link.Type == "Goal" && link.Space == nil {
 			return project{link.Element, link.Title}
 		}
 	}

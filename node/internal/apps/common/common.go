@@ -3,8 +3,10 @@ package common
 
 import (
 	"errors"
+	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 )
 
@@ -25,7 +27,7 @@ func Module() module.Module {
 			},
 		},
 		Writes: map[string]kit.Write{
-			"add_link":     {Fields: kit.Fields{"from": kit.Element(), "to": kit.Element(), "label": kit.Text(0, 100).Optional()}, Draft: addLink},
+			"add_link":     {Fields: linkFields(), Draft: addLink},
 			"remove_link":  kit.Deletion("reference", kit.Reference),
 			"post_hint":    {Fields: kit.Fields{"about": kit.Element(), "kind": kit.Text(1, 40), "value": kit.Value()}, Draft: postHint},
 			"dismiss_hint": kit.Deletion("hint", kit.Hint),
@@ -36,11 +38,26 @@ func Module() module.Module {
 	}.Module()
 }
 
-func addLink(_ *kit.Space, a kit.Args, d *kit.Draft) error {
-	if a.Element("from") == a.Element("to") {
-		return errors.New("from and to must be different elements")
+func linkFields() kit.Fields {
+	return kit.Fields{
+		"from": kit.Element(), "to": kit.Element().InSpace("to_space"), "to_space": kit.SpaceID().Optional(),
+		"label": kit.Text(0, 100).Optional(),
 	}
-	d.Link(a.Element("from"), a.Element("to"), a.Text("label"))
+}
+
+func addLink(s *kit.Space, a kit.Args, d *kit.Draft) error {
+	from, to := a.Element("from"), a.Element("to")
+	space, isElsewhere := s.OtherSpace(a, "to_space")
+	switch {
+	case a.Has("to_space") && !feature.LinksBetweenSpaces.InSchema(s.Schema()):
+		return fmt.Errorf("to_space needs node release %d", feature.LinksBetweenSpaces.Release())
+	case from == to:
+		return errors.New("from and to must be different elements")
+	case isElsewhere:
+		d.LinkAcross(from, space, to, a.Text("label"))
+	default:
+		d.Link(from, to, a.Text("label"))
+	}
 	return nil
 }
 

@@ -31,6 +31,9 @@ type cache struct {
 	checkpoint *finality.Point // the latest that the indexes have seen
 	rooms      roomRights
 
+	linked     []*linkedSpace // the other spaces into which a link was followed
+	linkedByID map[op.SpaceID]*linkedSpace
+
 	computing *memo
 	emptyList []byte // encoded
 }
@@ -104,6 +107,7 @@ func (c *cache) update(s *Space) {
 	c.updateRights(s)
 	c.updateRooms(s)
 	c.updateHeights(s)
+	c.updateLinked(s)
 	s.scope.updateClock(s)
 	changed := c.watch.Take()
 	if len(changed) > 0 || c.operations != s.log.Count() {

@@ -22,6 +22,8 @@ type Field struct {
 	parse    func(cbor.RawMessage) (any, error)
 	optional bool
 	types    []string // of an element; empty for any
+
+	spaceField string // see InSpace
 }
 
 // Optional returns the field as one that a request may leave out.
@@ -127,7 +129,8 @@ func (fields Fields) Parse(r module.Request) (Args, error) {
 func (fields Fields) CheckElements(s *Space, a Args) error {
 	for _, name := range slices.Sorted(maps.Keys(a)) {
 		e, isElement := a[name].(op.Element)
-		if !isElement {
+		_, isElsewhere := s.OtherSpace(a, fields[name].spaceField)
+		if !isElement || isElsewhere {
 			continue
 		}
 		if got, want := s.TypeOf(e), fields[name].types; got == "" {

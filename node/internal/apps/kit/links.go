@@ -35,7 +35,7 @@ const maxTitle = limits.TitleLength
 // Description describes an element of any application.
 type Description struct {
 	Element op.Element `cbor:"element"`
-	State   string     `cbor:"state"` // live, deleted, or missing if this replica does not show its creation
+	State   string     `cbor:"state"` // live, deleted, missing if this replica does not show its creation, or elsewhere
 	Type    string     `cbor:"type"`
 	App     string     `cbor:"app"`
 	Title   string     `cbor:"title"` // the first of the registers title, name and text that has one
@@ -76,6 +76,8 @@ type Link struct {
 	Reference op.Element `cbor:"reference"`
 	Direction string     `cbor:"direction"` // out or in
 	Label     string     `cbor:"label"`
+
+	Space *op.SpaceID `cbor:"space,omitempty"` // of the other end, if that is in another space
 }
 
 // ListLinks returns the links from an element and then those to it. A link stays when its other end is gone, and says so.
@@ -94,7 +96,13 @@ type linkSide struct{ direction, near, far string }
 func linkSides() [2]linkSide { return [2]linkSide{{"out", LinkFrom, LinkTo}, {"in", LinkTo, LinkFrom}} }
 
 func (s *Space) link(reference op.Element, side linkSide) Link {
-	return Link{s.Describe(s.end(reference, side.far)), reference, side.direction, s.Text(reference, "label")}
+	other := s.end(reference, side.far)
+	if other == (op.Element{}) && side.far == LinkTo {
+		if end, found := s.farEndOf(reference); found {
+			return Link{s.describeFar(end), reference, side.direction, end.Label, &end.Space}
+		}
+	}
+	return Link{s.Describe(other), reference, side.direction, s.Text(reference, "label"), nil}
 }
 
 // Links returns the encoded ListLinks. A change of one link does not encode the others again.

@@ -29,6 +29,7 @@ type Space struct {
 	scope *scope // the application's part of the cache
 
 	instance *instance
+	isolated bool // it shows nothing of other spaces; it then has no cache
 }
 
 // Edge is a live relation, and the live vertex at its far end.

@@ -43,7 +43,7 @@ func (v View) handler() func(*instance, module.Request) error {
 		case a.Bool("patches"):
 			return r.Wrap(errors.New("patches needs subscribe: true"))
 		}
-		in.host.Show(r.ID, v.encode(in.space(r.Log), a, nil))
+		in.host.Show(r.ID, v.encode(in.spaceFor(r), a, nil))
 		return nil
 	}
 }

@@ -36,6 +36,8 @@ type FieldInfo struct {
 	About    string                       // its meaning
 	Types    []string                     // of the vertices that an element may be, if the request says
 	Choices  []string                     // the only words that a text, or the items of a list, may be; nil if any will do
+
+	NamesSpace bool // it is the id of the space of another field's element
 }
 
 // FieldType is the type of a request's field, in words.
@@ -64,7 +66,9 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 			for i, f := range fields {
 				fields[i].About = cmp.Or(r.Meanings[f.Name], app.Meanings[f.Name])
 				if app.Projection != nil {
-					fields[i].Types = app.Projection.Writes[name].Names[f.Name]
+					w := app.Projection.Writes[name]
+					fields[i].Types = w.Names[f.Name]
+					fields[i].NamesSpace = slices.Contains(slices.Sorted(maps.Values(w.SpaceOf)), f.Name)
 				}
 			}
 			earlier := fields

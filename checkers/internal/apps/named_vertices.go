@@ -7,14 +7,19 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // precondition decides, for every request of a write, what needs no rebuilt state: whether it names a vertex that its host
 // certainly lacked. It never finds a request allowed, since Denial needs the state. CheckWrite rebuilds that for a sample.
 func (w *WriteSpec) precondition(f *Facts, r *model.Request, _ *model.RequestArgs) (why string, allowed bool) {
 	fields := As[Values](r.Body)
+	why = w.unknownSpaceField(truth.ReleaseIn(f.History.Truth.Host(r.Host), r.Life), fields)
+	if why != "" {
+		return why, false
+	}
 	for _, name := range slices.Sorted(maps.Keys(w.Names)) {
-		if !fields.Has(name) {
+		if !fields.Has(name) || w.namesOtherSpace(r.Space, fields, name) {
 			continue
 		}
 		why = f.lacksVertex(r, fields.Element(name), w.Names[name])

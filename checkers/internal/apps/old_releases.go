@@ -27,3 +27,8 @@ func (s *Scene) HubFollowsChat() bool {
 func (s *Scene) ShowsGoalCreators() bool {
 	return feature.GoalCreators.InSchema(s.Schema()) && !s.Release.Has(truth.OmitsCreators)
 }
+
+// linksBetweenSpaces reports whether a release writes and follows links into other spaces.
+func linksBetweenSpaces(r truth.Release) bool {
+	return feature.LinksBetweenSpaces.InSchema(r.Schema) && !r.Has(truth.NoLinksBetweenSpaces)
+}

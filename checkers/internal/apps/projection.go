@@ -46,6 +46,8 @@ type WriteSpec struct {
 	// Names lists the fields that name vertices, with the types that each may have; no type means any. The request must
 	// be denied unless they are live.
 	Names map[string][]string
+	// SpaceOf maps a field of Names to an optional one that names its space. A vertex of another space need not be live.
+	SpaceOf map[string]string
 	// Denial says why the request must be denied in a state, or returns "" if it must be accepted from a user who may
 	// write. It covers the domain rules too. nil stands for "".
 	Denial func(s *Scene, f Values) string

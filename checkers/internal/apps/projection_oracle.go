@@ -15,13 +15,15 @@ import (
 )
 
 // SharedProperties are those that hold for the views of all projections.
-type SharedProperties struct{ roles, links *report.Property }
+type SharedProperties struct{ roles, links, farLinks *report.Property }
 
 // DeclareSharedProperties declares them.
 func DeclareSharedProperties(t *report.Table) SharedProperties {
 	return SharedProperties{
 		roles: t.Safety("app-roles", "Every application's view states the user's current role, and shows nothing to a user whose role has ended."),
 		links: t.Safety("app-links", "Wherever a view refers to an element of any application, it says whether that is live, deleted or missing."),
+		farLinks: t.Safety("links-between-spaces",
+			"A link shows the title and state of an element of another space if the host has that space and the user a role there. Otherwise, and to agents, it says elsewhere."),
 	}
 }
 
@@ -56,7 +58,7 @@ func (o *ProjectionOracle) CheckView(at time.Duration, r *model.Request, s *Scen
 // CheckRecentView is CheckView for a view that may have been rendered in any of several scenes. It checks the view against the
 // first scene whose rebuilt view equals it. If none does, it reports the difference from the first scene.
 func (o *ProjectionOracle) CheckRecentView(at time.Duration, r *model.Request, scenes []func() *Scene, reply []byte) {
-	timeInDoubt := false
+	timeInDoubt, otherInDoubt := false, false
 	for _, scene := range scenes {
 		s := scene()
 		want := o.rebuild(r, s, reply)
@@ -65,9 +67,10 @@ func (o *ProjectionOracle) CheckRecentView(at time.Duration, r *model.Request, s
 			return
 		}
 		timeInDoubt = timeInDoubt || s.timeInDoubt
+		otherInDoubt = otherInDoubt || s.otherInDoubt
 	}
 	s := scenes[0]()
-	s.timeInDoubt = timeInDoubt
+	s.timeInDoubt, s.otherInDoubt = timeInDoubt, otherInDoubt
 	o.CheckView(at, r, s, reply)
 }
 
@@ -117,6 +120,7 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 		}
 		o.checkInvariant(i, r, where, missed, func() string { return x.Check(s, r.Kind, f, got) })
 	}
+	o.checkFarLinks(where, r, s, reply)
 	if bytes.Equal(want.fitted, reply) {
 		o.shared.links.CheckN(bytes.Count(reply, []byte("\x67element"))) // the rebuilt view has the right states
 		o.Views.Check()
@@ -127,8 +131,12 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 		o.Views.Skip("the host's clock may have passed a deadline")
 		return
 	}
+	if s.otherInDoubt {
+		o.Views.Skip(skipOtherSpaceInDoubt)
+		return
+	}
 	got.Walk(func(part Values) {
-		if e := part.Element("element"); part.Has("element") && part.Has("state") {
+		if e := part.Element("element"); part.Has("element") && part.Has("state") && !isFarLink(part) {
 			if o.shared.links.Check(); part.Text("state") != s.ShownState(e) {
 				o.shared.links.Fail(Blame(o.shared.links, where, missed).Want("%s", s.ShownState(e)).Got("%s", part.Text("state")),
 					"host %d showed element %.6x in the wrong state in %s for request %d", r.Host, e, r.Kind, r.ID)
@@ -189,8 +197,11 @@ func deniedByApplication(r *model.Request) bool {
 }
 
 func (w *WriteSpec) denial(s *Scene, f Values) string {
+	if why := w.unknownSpaceField(s.Release, f); why != "" {
+		return why
+	}
 	for _, field := range slices.Sorted(maps.Keys(w.Names)) {
-		if f.Has(field) && !s.Is(f.Element(field), w.Names[field]...) {
+		if f.Has(field) && !w.namesOtherSpace(s.Graph.Set.Space.ID, f, field) && !s.Is(f.Element(field), w.Names[field]...) {
 			return fmt.Sprintf("its %s is no live vertex of a suitable type", field)
 		}
 	}

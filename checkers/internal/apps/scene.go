@@ -34,6 +34,9 @@ type Scene struct {
 	// Wall is the host's wall clock when it rendered a view or decided a write, to within WallError.
 	Wall, WallError time.Duration
 	timeInDoubt     bool // Passed was asked about a time within that error
+
+	Others       OtherSpaces // nil if the view must show nothing of them
+	otherInDoubt bool        // a link leads into one that is not certain
 }
 
 // Passed reports whether the host's clock has reached a time, in Unix milliseconds.
@@ -282,8 +285,15 @@ func (s *Scene) Links(e ID) (links []Object) {
 			if i := slices.IndexFunc(relations, s.ofApp); i >= 0 {
 				other = s.Graph.Target(relations[i])
 			}
-			link := s.Summary(other)
-			link["reference"], link["direction"], link["label"] = reference, direction, s.Text(reference, "label")
+			var link Object
+			if other == (ID{}) && direction == "out" {
+				link = s.farLink(reference)
+			}
+			if link == nil {
+				link = s.Summary(other)
+				link["label"] = s.Text(reference, "label")
+			}
+			link["reference"], link["direction"] = reference, direction
 			links = append(links, link)
 		}
 	}

@@ -30,6 +30,7 @@ type appCase struct {
 	applied model.Applied
 	view    []byte           // nil for a write
 	signed  *model.Operation // nil unless a write was accepted
+	spaces  *hostState       // nil for a write, and for the view of an agent, which must show nothing of other spaces
 }
 
 // appSample holds the cases of one kind of request. Denials count as a kind of their own, since they are rare.
@@ -74,6 +75,9 @@ func (c *Checker) offerAppCase(kind string, p *report.Property, x appCase) {
 	}
 	x.wall = x.at + c.wallOffset[x.Host]
 	x.user, x.applied = c.History.SignedIn(x.Host), c.History.AppliedBy(x.Host, x.Space)
+	if x.view != nil && !model.OfAgent(x.ID) {
+		x.spaces = c.stateOfHost(x.Host)
+	}
 	if s.kept = append(s.kept, x); len(s.kept) == maxAppCases {
 		s.halvings++
 		s.halve()
@@ -160,6 +164,10 @@ func (c *Checker) checkAppCase(x *appCase, last **model.OpSet) (skip string) {
 	scene, skip := sceneAt(x.applied)
 	if skip != "" {
 		return skip
+	}
+	if x.spaces != nil {
+		scene.Others = c.otherSpaces(x.spaces, true)
+		x.spaces = nil // its scenes are large
 	}
 	if x.view != nil {
 		c.projectionOf(x.Request).CheckView(x.at, x.Request, scene, x.view)

@@ -34,6 +34,9 @@ type Checker struct {
 	roles       roleFreshness
 	patches     viewPatches
 
+	subscriber   *hostState // the last whose subscriptions were checked
+	subscriberAt time.Duration
+
 	bootedAt      map[sim.HostID]time.Duration
 	lastAppliedAt []time.Duration // by host
 	lastPayloadAt []time.Duration // by host: when an operation last gained or lost a payload

@@ -135,6 +135,7 @@ func (c *Checker) checkViews(at time.Duration, k model.Replica, subscriptions []
 // and with any delay if that jumps or the tab sleeps.
 func (c *Checker) subscriberScene(at time.Duration, h sim.HostID, graph *views.Graph) *apps.Scene {
 	s := apps.NewScene(c.History, graph, c.History.SignedIn(h))
+	s.Others = c.subscribedSpaces(at, h)
 	s.Wall, s.WallError = at+c.wallOffset[h], model.ViewRefreshDelay
 	if c.History.Truth.HasClockFaults() || c.History.RefreshDeadline(h, at-model.ViewRefreshDelay) > at {
 		s.WallError = math.MaxInt64

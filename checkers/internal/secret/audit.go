@@ -87,6 +87,7 @@ func (a *audit) run() {
 			a.check(t)
 		}
 	}
+	a.checkLinks()
 	for _, t := range a.texts { // only now, since a text's audience may explain what looks like the leak of another
 		a.narrow(t)
 	}

@@ -40,6 +40,9 @@ type Checker struct {
 	shows  map[holdings.Mark][]show
 	shown  map[showKey]bool
 	probes int
+
+	linkShows  []linkShow
+	linksShown map[shownLink]bool
 }
 
 // copies is the hosts that have received or stored a mark in one form.
@@ -62,8 +65,8 @@ type showKey struct {
 }
 
 type properties struct {
-	notShown, notReadable *report.Property
-	excuses               excuses
+	notShown, notReadable, notLinked *report.Property
+	excuses                          excuses
 }
 
 func declareProperties(t *report.Table) properties {
@@ -76,6 +79,8 @@ func declareProperties(t *report.Table) properties {
 		notReadable: t.Safety("not-readable",
 			"No host outside a text's audience can read its operation, or any copy in its frames and on its disk, with the keys that its users were given.",
 			all...),
+		notLinked: t.Safety("not-linked",
+			"A link from another space shows no user outside a text's audience the beginning of that text.", all...),
 	}
 }
 
@@ -94,6 +99,7 @@ func New(h *model.History) *Checker {
 		Builder: report.Builder{CheckerName: "secret"}, history: h, proseFields: prose.FieldsOf(), privateWrites: map[string]bool{},
 		search: holdings.NewSearch(h),
 		copies: map[holdings.Mark][]*copies{}, shows: map[holdings.Mark][]show{}, shown: map[showKey]bool{},
+		linksShown: map[shownLink]bool{},
 	}
 	for _, k := range prose.Kinds() {
 		for _, request := range slices.Concat(k.Creates, k.Replaces) {
@@ -158,6 +164,7 @@ func (c *Checker) onReply(e *sim.Event, reply *step.Reply) {
 		user = c.history.SignedIn(e.Host)
 	}
 	c.noteShown(e.Host, user, e.Key.At, r.Kind, reply.Body)
+	c.noteLinks(e.Host, user, e.Key.At, r.Kind, reply.Body)
 }
 
 func (c *Checker) noteShown(h sim.HostID, user decode.Key, at time.Duration, how string, body []byte) {

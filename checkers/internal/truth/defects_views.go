@@ -5,6 +5,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/released"
 // The defects of the applications' views.
 const (
 	NotifiesOfReadMessages Gap = "notifies-of-read-messages"
+	NoLinksBetweenSpaces   Gap = "no-links-between-spaces"
 	OmitsCreators          Gap = "omits-creators"
 	WritesToDisplacedRival Gap = "writes-to-displaced-rival"
 )
@@ -27,6 +28,10 @@ func viewDefects() (rows []KnownGap) {
 			What:       "writes to settings or a profile that a fast clock has made the newest, and that a checkpoint then displaces",
 			Properties: []string{"kept/final-text-shown", "kept/durable-text-recoverable"},
 			Instead:    "It shows the newest.",
+		}, KnownGap{
+			Gap: NoLinksBetweenSpaces, Build: build, FixedIn: "after " + released.V06,
+			What:    "does not know links into other spaces",
+			Instead: "It denies to_space, keeps such links, and shows their targets as missing.",
 		})
 	}
 	return rows

@@ -95,7 +95,9 @@ func hashRequests(release uint8) (lines []string) {
 		}
 		fields := sha256.New()
 		for _, f := range r.Fields {
-			fmt.Fprintln(fields, f.Name, f.Type, f.Required, f.Types, f.Choices)
+			if !f.NamesSpace { // the workload leaves these out
+				fmt.Fprintln(fields, f.Name, f.Type, f.Required, f.Types, f.Choices)
+			}
 		}
 		lines = append(lines, fmt.Sprintf("%s: %s %.6x", r.App, r.Name, fields.Sum(nil)))
 	}

@@ -142,7 +142,7 @@ type project struct {
 func projectOf(s *apps.Scene, channel apps.ID) project {
 	p := project{name: givenProject(s, channel)}
 	for _, link := range s.Links(channel) {
-		if other := link["element"].(apps.ID); link["direction"] == "out" && s.Is(other, "Goal") {
+		if other := link["element"].(apps.ID); link["direction"] == "out" && link["space"] == nil && s.Is(other, "Goal") {
 			p = project{other, link["title"].(string)}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
@@ -33,12 +34,15 @@ func App() apps.App {
 			"add_link": {
 				About: "Links two elements of any applications. Needs release 4.",
 				Meanings: apps.Meanings{
-					"from":  "the element that refers to the other",
-					"to":    "the element that it refers to",
-					"label": "what the link means",
+					"from":     "the element that refers to the other",
+					"to":       "the element that it refers to",
+					"to_space": "after v0.6: the space of to, which the node need not have",
+					"label":    "what the link means",
 				},
-				Required: apps.Fields{"from": apps.ElementID, "to": apps.ElementID}, Optional: apps.Fields{"label": apps.TextOf(0, 100)},
-				Names: map[string][]string{"from": nil, "to": nil}, Denial: linksToItself, Effect: linked,
+				Required: apps.Fields{"from": apps.ElementID, "to": apps.ElementID},
+				Optional: apps.Fields{"label": apps.TextOf(0, 100), "to_space": apps.BytesOf(len(decode.Key{}))},
+				Names:    map[string][]string{"from": nil, "to": nil}, SpaceOf: map[string]string{"to": "to_space"},
+				Denial: linksToItself, Effect: linked,
 			},
 			"remove_link": apps.Deletion("reference", creatorOrAdmin, "Reference").Described(
 				"Removes a link. Its creator and admins may.", apps.Meanings{"reference": "the link"}),
@@ -75,8 +79,12 @@ func linksToItself(_ *apps.Scene, f apps.Values) string {
 }
 
 func linked(_, after *apps.Scene, f apps.Values, o *model.Operation) string {
+	var space any // as a link shows it
+	if f.Has("to_space") && f.Identity("to_space") != o.Space.ID {
+		space = f.Identity("to_space")
+	}
 	for _, link := range after.Links(f.Element("from")) {
-		if link["reference"] == model.ElementOf(o, 0) && link["direction"] == "out" &&
+		if link["reference"] == model.ElementOf(o, 0) && link["direction"] == "out" && link["space"] == space &&
 			link["element"] == f.Element("to") && link["label"] == f.Text("label") {
 			return ""
 		}

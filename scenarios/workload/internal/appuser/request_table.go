@@ -38,9 +38,15 @@ var requests = sync.OnceValue(func() []request {
 			slices.Sort(types)
 			r.Fields[k].Types = slices.Compact(types)
 		}
+		all[i].Fields, all[i].InRelease5 = withinSpace(r.Fields), withinSpace(r.InRelease5)
 	}
 	return all
 })
+
+// withinSpace returns the fields that a Collider may give. It knows only its own space.
+func withinSpace(fields []checkers.FieldInfo) []checkers.FieldInfo {
+	return slices.DeleteFunc(slices.Clone(fields), func(f checkers.FieldInfo) bool { return f.NamesSpace })
+}
 
 // requestsUpTo returns those of requests that a node release serves.
 func requestsUpTo(release uint8) []request {

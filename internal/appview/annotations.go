@@ -7,10 +7,14 @@ import (
 
 // target returns the span that leads to the element of a summary, or that says why it leads nowhere.
 func target(summary Value) Span {
-	switch summary.text("state") {
-	case "live":
+	switch state := summary.text("state"); {
+	case state == "elsewhere":
+		return Span{Text: "in another space"}
+	case state == "live" && summary.id("space") != "": // the viewer's places are within one space
+		return Span{Text: title(cmp.Or(summary.text("title"), summary.text("type"))) + ", in another space"}
+	case state == "live":
 		return Span{Text: title(cmp.Or(summary.text("title"), summary.text("type"))), To: Place{appOf(summary), summary.id("element")}}
-	case "deleted":
+	case state == "deleted":
 		return Span{Text: "deleted", Tone: bad}
 	}
 	return Span{Text: "not on this host", Tone: warning}

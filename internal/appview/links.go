@@ -50,9 +50,11 @@ func linksPage(r *Replica, p *Page, e element) {
 	ends, all, complete := r.references()
 	counts, broken := map[[2]string]int{}, 0
 	for _, x := range all {
-		if x.from.text("state") == "live" && x.to.text("state") == "live" {
+		switch {
+		case x.to.text("state") == "elsewhere":
+		case x.from.text("state") == "live" && x.to.text("state") == "live":
 			counts[[2]string{appOf(x.from), appOf(x.to)}]++
-		} else {
+		default:
 			broken++
 		}
 	}

@@ -179,6 +179,7 @@ func kinds() []kind {
 		{"upgrade", func() Spec { return &Upgrade{} }, newUpgradeClient},
 		{"contests", func() Spec { return &Contests{} }, newContestClient},
 		{"focus", func() Spec { return &Focus{} }, newFocusClient},
+		{"crosslinks", func() Spec { return &Crosslinks{} }, newCrosslinksClient},
 	}
 }
 

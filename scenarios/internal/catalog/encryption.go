@@ -13,7 +13,7 @@ func encryptionTopic() Topic {
 	return Topic{"Encrypted spaces", []Entry{
 		newestOnly(sealedDay()), newestOnly(evictions()), newestOnly(paywall()), newestOnly(thieves()),
 		newestOnly(sealedForks()), newestOnly(lateSignIn()), newestOnly(sealedTasks()), newestOnly(sealedGraphTasks()),
-		newestOnly(lateMembers()), newestOnly(sealedQuotas()),
+		newestOnly(lateMembers()), newestOnly(sealedQuotas()), newestOnly(linkedSpaces()),
 	}}
 }
 

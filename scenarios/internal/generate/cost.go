@@ -41,7 +41,7 @@ func estimatedCost(s *spec.Scenario) int {
 // writesPerMove returns the cost of one unit of a workload's size.
 func writesPerMove(kind string) int {
 	switch kind {
-	case "apps", "coediting", "agents", "finality":
+	case "apps", "coediting", "agents", "finality", "crosslinks":
 		return 4
 	case "chat", "turnover":
 		return 2

@@ -100,6 +100,9 @@ func allFeatures(version int) (all []feature) {
 	if version >= 4 {
 		all = append(all, feature{name: WorkPrefix + contestsKind, add: func(x *draft) { x.addWork(contestsKind) }})
 	}
+	if version >= crosslinksVersion {
+		all = append(all, feature{name: WorkPrefix + crosslinksKind, add: func(x *draft) { x.addWork(crosslinksKind) }})
+	}
 	if version >= 3 { // any run can have them
 		all = append(all, feature{name: WorkPrefix + "races", add: func(*draft) {}})
 	}

@@ -104,6 +104,7 @@ func drawScenario(d needs.Dice, version int) spec.Scenario {
 	if !x.hasWrites() {
 		x.addWork(needs.Pick(d, "writes", steadyWriters()...))
 	}
+	x.addCrosslinks()
 	if version >= 3 {
 		x.addUpgrade()
 		x.addFinality()

@@ -142,7 +142,7 @@ func (x *draft) group(g needs.Group) spec.Group {
 	return peers
 }
 
-// expandParts replaces the names of parts in a spec's lists of groups.
+// expandParts replaces the name of a part that begins one of a spec's lists of groups.
 func (x *draft) expandParts(spec reflect.Value) {
 	for i := range spec.NumField() {
 		field := spec.Field(i)
@@ -153,8 +153,8 @@ func (x *draft) expandParts(spec reflect.Value) {
 			x.expandParts(field)
 		}
 		names, _ := field.Interface().([]string)
-		if len(names) == 1 && names[0] != "" && names[0][0] == '@' {
-			field.Set(reflect.ValueOf(x.groupsOf(needs.Part(names[0]))))
+		if len(names) > 0 && names[0] != "" && names[0][0] == '@' {
+			field.Set(reflect.ValueOf(append(x.groupsOf(needs.Part(names[0])), names[1:]...)))
 		}
 	}
 }

@@ -50,6 +50,8 @@ func themes() []theme {
 
 	hub := application("hub")
 	hub.add = (*focusedDraft).hub
+	links := application("links")
+	links.add = (*focusedDraft).links
 
 	return []theme{
 		// Value types.
@@ -77,7 +79,7 @@ func themes() []theme {
 		application("editor", "editor"),
 		{name: "coediting", add: inApplication("coediting")},
 		subscription,
-		application("links", "links", "links", "chat"),
+		links,
 		{name: "trash", add: (*focusedDraft).trash, strategies: words("withholder")},
 		{name: "calls", add: inApplication("calls"), faults: words("lossy reorder duplicate")},
 		{name: "agents", add: (*focusedDraft).agents, requests: words("run_agent")},

@@ -179,12 +179,24 @@ func (r resolver) convert(f checkers.FieldInfo, v any) (any, error) {
 			return b, nil
 		}
 		return nil, fmt.Errorf("%q is not an element; write $name for the result of a step that has as: name", text)
+	case f.NamesSpace && !isHexKey(text):
+		space, err := r.env.space(text)
+		if err != nil {
+			return nil, err
+		}
+		return space.ID[:], nil
 	case f.Type == checkers.FieldBytes && isUserField(f.Name):
 		return r.identity(text)
 	case f.Type == checkers.FieldBytes:
 		return parseHex(text)
 	}
 	return r.expand(v)
+}
+
+// isHexKey reports whether a text is 32 bytes in hexadecimal.
+func isHexKey(text string) bool {
+	b, err := parseHex(text)
+	return err == nil && len(b) == keyBytes
 }
 
 // convertItems converts each item of a list into any number of items.

@@ -256,7 +256,7 @@ func (x *transcriber) key(f checkers.FieldInfo, id []byte) string {
 		return user
 	case user != "":
 		return "$" + user
-	case f.Name == "spaces":
+	case f.Name == "spaces" || f.NamesSpace:
 		return x.spaceName(id)
 	case f.Type == checkers.FieldIDs && written:
 		return x.use(op)

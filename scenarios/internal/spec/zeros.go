@@ -58,7 +58,7 @@ func zeroRules() []zeroRule {
 		{"key/trigger", "hosts", zeroPlain, ""},
 
 		{"workload", "operations edits changes tasks authors until end " + clientKeys, zeroOff, ""},
-		{"workload/apps workload/coediting workload/calls", "users", zeroOff, ""},
+		{"workload/apps workload/coediting workload/calls workload/crosslinks", "users", zeroOff, ""},
 		{"workload/agents", "messages", zeroLiteral, ""},
 		{"workload/history", "reads", zeroLiteral, ""},
 		{"workload/history", "poll", zeroPlain, ""},

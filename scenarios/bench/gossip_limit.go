@@ -27,7 +27,7 @@ type GossipLimit struct {
 	Sustained  float64 `json:"sustained_per_s"`        // the highest rate that met the objective; 0 if none did
 	Missed     float64 `json:"missed_per_s,omitempty"` // the lowest rate above it that was tried; 0 if the workload has none
 	Why        string  `json:"why,omitempty"`          // what that rate missed
-	Busiest    *Usage  `json:"busiest,omitempty"`      // at that rate
+	Busiest    *Usage  `json:"busiest,omitempty"`      // at that rate, or just below it if it ran out only there
 }
 
 // withLimit returns the options of a search as those of a load curve that has only its first point.
@@ -56,6 +56,7 @@ func (c GossipCase) at(rate float64) GossipCase {
 // addLimit searches for a case's limit, and adds it to a table with all the rates that were tried.
 func (o *GossipOptions) addLimit(t *GossipTable, c GossipCase) error {
 	l := GossipLimit{GossipCase: c.at(0)}
+	var busiestBelow *Usage // at the highest sustained rate
 	for rate := float64(firstRate); rate > 0; rate = l.nextRate() {
 		point, err := o.addCase(t, c.at(rate))
 		if err != nil {
@@ -64,8 +65,12 @@ func (o *GossipOptions) addLimit(t *GossipTable, c GossipCase) error {
 		if why := o.Limit.missedBy(point); why != "" {
 			l.Missed, l.Why, l.Busiest = rate, why, point.Busiest
 		} else {
-			l.Sustained = rate
+			l.Sustained, busiestBelow = rate, point.Busiest
 		}
+	}
+	// Overload can make neighbours drop each other, which leaves idle what has caused it.
+	if l.Missed > 0 && !l.Busiest.ranOut() && busiestBelow.ranOut() {
+		l.Busiest = busiestBelow
 	}
 	t.Limits = append(t.Limits, l)
 	return nil

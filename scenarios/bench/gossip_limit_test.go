@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -44,6 +45,7 @@ func TestLimitOfOneBottleneck(t *testing.T) {
 		{"uplink", "first", "5s", chain(t, ", up: 400 kbit/s", "", ""), 400e3 / bits},
 		{"downlink", "last", "99%", chain(t, "", ", down: 200 kbit/s", ""), 200e3 / bits},
 		{"disk", "first", "5s", chain(t, "", "", "disk: {strict: 200ms}"), 1 / 0.2},
+		{"CPU", "middle", "5s", chain(t, "", "", "node: {validation: 200ms}"), 1 / 0.2},
 	} {
 		t.Run(c.resource, func(t *testing.T) {
 			table := search(t, c.scenario, c.objective)
@@ -61,6 +63,18 @@ func TestLimitOfOneBottleneck(t *testing.T) {
 			}
 			pageOf(t, table).says("Highest sustained rate", "against load", "Ran out: the "+c.resource)
 		})
+	}
+}
+
+// Just above its limit this mesh falls apart, after which its CPUs are idle for a third of the time.
+func TestLimitBeforeACollapse(t *testing.T) {
+	slow.Skip(t)
+	table := runGossip(t, GossipOptions{
+		Nodes: []int{10}, Strategies: []string{"plumtree"}, Set: map[string][]string{"validation": {"50ms"}, "bytes": {"100"}},
+		Limit: &Objective{Delay: results.Seconds(2 * time.Second), Percentile: 99, Delivered: 99},
+	})
+	if !strings.Contains(table.String(), "ran out   the CPU of host") {
+		t.Errorf("want a CPU to run out:\n%s", table)
 	}
 }
 

@@ -88,7 +88,7 @@ func (o *GossipOptions) publishedWarnings() []string {
 
 // publishedText formats a block for each case that has published figures.
 func (t GossipTable) publishedText() string {
-	const format = "%-36s %20s %10s  "
+	const format = "%-40s %16s %10s  "
 	var b strings.Builder
 	for _, c := range t.Cases {
 		if len(c.Published) == 0 {

@@ -24,8 +24,10 @@ import { Settings } from "./sections/settings.tsx";
 import { Trash } from "./sections/trash.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
 import { Sidebar } from "./sidebar.tsx";
+import { useStorageRelief } from "./spaces/pressure.ts";
+import { Switching } from "./spaces/switching.tsx";
 import { StallBanner } from "./stall.tsx";
-import { explain, notice, problem, type Space, SpaceContext, useReply, useRoute, useStatus } from "./state.ts";
+import { explain, notice, problem, type Space, SpaceContext, useAddress, useReply, useRoute, useStatus } from "./state.ts";
 import { DeletionNotice } from "./trash/deletion.tsx";
 import { UndoneNotice } from "./undone.tsx";
 import type { Delegate, Names, Role, Views } from "./views.ts";
@@ -50,6 +52,8 @@ const joiningMs = 10_000;
 
 export function App({ client }: { client: Client }) {
   const status = useStatus(client);
+  const { space = client.spaceID } = useAddress();
+  if (status && space !== client.spaceID) return <Switching key={space} client={client} status={status} space={space} />;
   if (status?.phase === "running") return <Running client={client} status={status} />;
   if (status?.phase === "elsewhere") return <Elsewhere client={client} />;
   if (status?.phase === "outdated") return <Outdated client={client} status={status} />;
@@ -73,6 +77,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
     return () => clearTimeout(timer);
   }, [space === undefined]);
   useEffect(() => void resumeAttaching(client), [client]);
+  useStorageRelief(client);
   // The same element again is not rendered again, so a change of the status costs little.
   const content = useMemo(() => <Section />, []);
   const ringing = useMemo(() => <Ringing />, []);
@@ -122,7 +127,7 @@ function spaceOf(client: Client, access: Views["view_access"] & { role: Role }, 
   };
 }
 
-/** `#/open/ELEMENT` has no section until it has led to one. */
+/** The route `open/ELEMENT` has no section until it has led to one. */
 function useSection() {
   const [name, element] = useRoute();
   const section = name === "open" ? undefined : (sections.find((section) => section.name === name) ?? sections[0]);

@@ -1,5 +1,6 @@
 // Keeps what the user is typing across a reload.
 import { useMemo, useReducer } from "preact/hooks";
+import { parseAddress } from "../src/address.ts";
 import type { Client } from "../src/client.ts";
 import { useSpace } from "./state.ts";
 
@@ -13,6 +14,8 @@ export function warnOfLeaving(cause: unknown, holds: boolean): void {
   if (leavingLoses.size > 0) addEventListener("beforeunload", warn);
   else removeEventListener("beforeunload", warn);
 }
+
+export const wouldLeavingLose = (): boolean => leavingLoses.size > 0;
 
 /** Without a text, it deletes the draft. */
 export function keepDraft({ drafts }: Client, name: string, text: string | undefined): void {
@@ -52,6 +55,9 @@ const labelOf = (field: Field) => field.getAttribute("aria-label") ?? field.labe
 
 const fieldsLabelled = (label: string) => [...document.querySelectorAll<Field>(fieldSelector)].filter((field) => labelOf(field) === label);
 
+/** An earlier release stored addresses without their space. */
+const isShown = (address: string) => parseAddress(address).route === parseAddress(location.hash).route;
+
 const fieldsDraft = "fields";
 
 /**
@@ -72,7 +78,7 @@ export function keepFields(client: Client): void {
     keepDraft(client, fieldsDraft, typed.length > 0 ? JSON.stringify(typed) : undefined);
   };
   const restore = ({ route, label, index, from, value }: Typed) => {
-    const field = route === location.hash ? fieldsLabelled(label).at(index) : undefined;
+    const field = isShown(route) ? fieldsLabelled(label).at(index) : undefined;
     if (field?.value !== from) return false;
     changed.set(field, from);
     field.focus(); // some fields save when they lose it
@@ -81,8 +87,10 @@ export function keepFields(client: Client): void {
     return true;
   };
   const observer = new MutationObserver(() => {
-    waiting = waiting.filter((typed) => typed.route === location.hash && !restore(typed));
-    if (waiting.length === 0) observer.disconnect();
+    waiting = waiting.filter((typed) => isShown(typed.route) && !restore(typed));
+    if (waiting.length > 0) return;
+    observer.disconnect();
+    store(); // a text that found no field would count as a draft, which keeps the space from being dropped
   });
   if (waiting.length > 0) observer.observe(document.body, { childList: true, subtree: true });
 

@@ -1,9 +1,11 @@
-// Links to the elements of any application. `#/open/ELEMENT` finds out which screen shows one, and goes there.
-import { useEffect, useState } from "preact/hooks";
+// Links to the elements of any application. The route `open/ELEMENT` finds out which screen shows one, and goes there.
+import { useState } from "preact/hooks";
 import { fromHex } from "../src/bytes.ts";
 import type { Client } from "../src/client.ts";
 import { hex } from "./bytes.ts";
+import { usePolling } from "./polling.ts";
 import { isElementID, reach } from "./read.ts";
+import { noteElement } from "./spaces/titles.ts";
 import { report, routeTo, type Space, useSpace } from "./state.ts";
 import type { Summary } from "./views.ts";
 import { Empty } from "./widgets.tsx";
@@ -46,14 +48,14 @@ const homes = new Map<string, Home>(
   }),
 );
 
-/** The screens that list all elements of a type. */
+/** The parts of Members that list all elements of a type. */
 const lists = new Map(
   Object.entries({
-    UserIdentity: "#/members",
-    Policy: "#/members/roles",
-    Role: "#/members/roles",
-    Plan: "#/members/plans",
-    Subscription: "#/members/plans",
+    UserIdentity: "",
+    Policy: "roles",
+    Role: "roles",
+    Plan: "plans",
+    Subscription: "plans",
   }),
 );
 
@@ -61,7 +63,8 @@ const lists = new Map(
 export function routeOf({ element, type, state }: Summary): string | undefined {
   if (state !== "live") return undefined;
   const home = homes.get(type);
-  return home ? routeTo(home.steps ? "open" : home.section, element) : lists.get(type);
+  if (home) return routeTo(home.steps ? "open" : home.section, element);
+  return lists.has(type) ? routeTo("members", lists.get(type)) : undefined;
 }
 
 const nouns = new Map(
@@ -73,10 +76,13 @@ export const nounOf = (type: string): string => nouns.get(type) ?? type.replace(
 /** The node cuts a summary's title at this many characters. */
 const maxSummary = 80;
 
+/** A message's title is its text, in which an element's address would be mostly digits. */
+const ownAddress = /https?:\/\/\S*#\/[0-9a-f]{8}[\w/]*/g;
+
 export function titleOf({ state, type, title }: Summary): string {
   if (state !== "live") return state === "deleted" ? "(deleted)" : "(not here)";
   if (type === "Room" && !title) return "Private room";
-  return `${type === "Channel" ? "#" : ""}${title || "Untitled"}${[...title].length < maxSummary ? "" : "…"}`;
+  return `${type === "Channel" ? "#" : ""}${title.replace(ownAddress, "(link)") || "Untitled"}${[...title].length < maxSummary ? "" : "…"}`;
 }
 
 /** Is titleOf for an element that may be a room or a room's channel. */
@@ -98,18 +104,20 @@ async function locate(client: Client, id: string): Promise<string | undefined> {
   return owner && routeTo(home.section, owner, home.points ? element : undefined);
 }
 
-/** Replaces the address by that of an element. */
+const retryMs = 1_000;
+
+/** Replaces the address by that of an element. It keeps looking, since a space that was closed or dropped is still catching up. */
 export function Locate({ element }: { element: string }) {
   const { client } = useSpace();
   const [lost, setLost] = useState<string>();
-  useEffect(() => {
-    let left = false;
-    locate(client, element).then(
-      (route) => left || (route ? location.replace(route) : setLost(element)),
-      (error) => report("open that", error),
-    );
-    return () => (left = true);
-  }, [element]);
+  const look = async (signal: AbortSignal) => {
+    const route = await locate(client, element).catch((error) => report("open that", error));
+    if (signal.aborted) return;
+    if (!route) return setLost(element);
+    void noteElement(client, fromHex(element));
+    location.replace(route);
+  };
+  usePolling(retryMs, () => look, [element]);
   if (lost !== element) return null;
   return (
     <Empty icon="search" title="Not found">

@@ -28,6 +28,7 @@ const paths = {
   close: "M6 6l12 12M18 6 6 18",
   trash: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13",
   left: "M14 6l-6 6 6 6",
+  down: "M6 10l6 6 6-6",
   right: "M10 6l6 6-6 6",
   check: "M5 12.5l4.5 4.5L19 7.5",
   checks: "M2 12.5 6.5 17 15 7.5M12 16l1 1 9-9.5",

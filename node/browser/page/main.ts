@@ -16,6 +16,7 @@ import { keepFields } from "./drafts.ts";
 import { followOwnLinks } from "./navigation.ts";
 import { CopyDeleted, takeDeletedCopy } from "./outside.tsx";
 import { AwaitingAdmission, StartFailure } from "./screens.tsx";
+import { nameSpaceInAddresses } from "./state.ts";
 
 function show(content: ComponentChild): void {
   const root = document.getElementById("app") ?? document.body;
@@ -36,6 +37,7 @@ async function main(): Promise<void> {
       if (!shown) show(h(AwaitingAdmission, { waiting }));
       shown = true;
     });
+    nameSpaceInAddresses(client.spaceID);
     keepFields(client);
     followOwnLinks();
     show(h(App, { client }));

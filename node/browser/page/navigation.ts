@@ -1,7 +1,7 @@
 // Follows the links that users have written. One to this page stays in this tab, since a second could not open the store.
 
 /** Returns the part of an address from `#/` on, if it leads to this page. */
-function routeIn(href: string): string | undefined {
+export function routeIn(href: string): string | undefined {
   const { origin, pathname, hash } = new URL(href, location.href);
   const page = (path: string) => path.replace(/index\.html$/, "");
   return origin === location.origin && page(pathname) === page(location.pathname) && hash.startsWith("#/") ? hash : undefined;

@@ -1,5 +1,6 @@
 // Which item of a section's list is open.
 import { useEffect } from "preact/hooks";
+import { openedPrefix } from "../src/drafts.ts";
 import { hex } from "./bytes.ts";
 import { oneColumn } from "./layout.tsx";
 import { routeTo, useSpace } from "./state.ts";
@@ -17,7 +18,7 @@ interface Choice<T> {
 /** Returns the item that the address names. Without one, a wide screen returns to the last one used, which outlasts a reload. */
 export function useOpened<T>({ section, element, items, idOf, fallback }: Choice<T>): T | undefined {
   const { drafts } = useSpace().client;
-  const name = `opened ${section}`;
+  const name = openedPrefix + section;
   const find = (id: string | undefined) => items.find((item) => hex(idOf(item)) === id);
   const showsOnlyList = oneColumn.use();
   let open: T | undefined;

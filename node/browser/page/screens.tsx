@@ -85,7 +85,7 @@ const stallPollMs = 5_000;
 
 export function AwaitingAdmission({ waiting }: { waiting: Waiting }) {
   const [stalled, setStalled] = useState(false);
-  const poll = async () => setStalled(await reportsStall(waiting.servers));
+  const poll = async () => setStalled(await reportsStall(waiting.space, waiting.servers));
   usePolling(stallPollMs, () => (waiting.on === "admin" ? poll : undefined), [waiting]); // a device's link needs no checkpoint
   const cancel = () => {
     forgetLink();

@@ -7,6 +7,8 @@ import { useUnnamed } from "./members/naming.tsx";
 import { unreadBySection, useChannels } from "./messenger/channels.tsx";
 import { Connection } from "./screens.tsx";
 import { useKeyAtRisk } from "./settings/recovery.tsx";
+import { useNoting } from "./spaces/noting.ts";
+import { Switcher } from "./spaces/switcher.tsx";
 import { routeTo, useSpace } from "./state.ts";
 import { Avatar } from "./widgets.tsx";
 
@@ -25,11 +27,12 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
   const { me, client, role, nameOf } = useSpace();
   const messages = unreadBySection(useChannels());
   const notifications = useUnreadNotifications();
-  const unreadIn: Partial<Record<IconName, number>> = { ...messages, hub: notifications.all };
+  const unreadIn: Partial<Record<IconName, number>> = { ...messages, hub: notifications.all?.length };
   const unread = messages.chat + messages.messenger + notifications.besideMessages;
   useEffect(() => {
     document.title = `${unread > 0 ? `(${unread}) ` : ""}${current ? `${current.label} · ` : ""}${title}`;
   }, [unread, current, title]);
+  useNoting(unread, notifications.all);
   const atRisk = useKeyAtRisk(client);
   const unnamed = useUnnamed();
   const link = ({ name, label }: Entry) => (
@@ -56,10 +59,7 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
   );
   return (
     <header class="sidebar">
-      <div class="brand">
-        <Icon name="logo" />
-        <span>{title}</span>
-      </div>
+      <Switcher title={title} />
       <nav aria-label="Sections">
         {sections.slice(0, inBar).map(link)}
         <PhoneMenu class={others.some((entry) => entry === current) ? "current" : ""} face={more} description={atRisk ? keyAtRisk : undefined}>

@@ -1,5 +1,6 @@
 // Says when checkpoints have stopped and what resumes them. To the user, the server "confirms" changes.
 import { useEffect, useState } from "preact/hooks";
+import { fromBase64 } from "../src/bytes.ts";
 import type { Status } from "../src/client.ts";
 import { reportsStall } from "../src/servers.ts";
 import { usePolling } from "./polling.ts";
@@ -31,7 +32,7 @@ function useStall({ beacon, quorum, signaling }: Status): keyof typeof words | u
     const isConnected = beacon && signaling;
     return async (signal: AbortSignal) => {
       const { checkpoints, stalled, conflict } = await client.read("view_finality");
-      serverIsStalled &&= isConnected && checkpoints === true && (await reportsStall(client.servers.all.map(({ url }) => url)));
+      serverIsStalled &&= isConnected && checkpoints === true && (await reportsStall(fromBase64(client.spaceID), client.servers.all.map(({ url }) => url)));
       if (signal.aborted) return;
       rounds = isConnected && (stalled || serverIsStalled) ? rounds + 1 : 0;
       if (conflict) setStall("conflict");

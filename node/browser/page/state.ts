@@ -1,7 +1,9 @@
 // Hooks that project the node's views and status, and the few things that only this tab knows.
 import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { type Address, formatAddress, parseAddress } from "../src/address.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "../src/client.ts";
+import { isLink } from "../src/link.ts";
 import { hex } from "./bytes.ts";
 import type { Delegate, Member, Role, Views } from "./views.ts";
 
@@ -90,8 +92,7 @@ export function useView<V extends keyof Views>(view: V, fields: Fields = {}): Vi
   return body?.role === "none" ? undefined : body;
 }
 
-/** The part of the address after `#/`: a section, an element in hexadecimal, and something within that. */
-export function useRoute(): [section: string, element: string, detail: string] {
+export function useAddress(): Address {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {
     const follow = () => setHash(location.hash);
@@ -99,12 +100,34 @@ export function useRoute(): [section: string, element: string, detail: string] {
     addEventListener("hashchange", follow);
     return () => removeEventListener("hashchange", follow);
   }, []);
-  const [, section = "", element = "", detail = ""] = hash.split("/");
+  return parseAddress(hash);
+}
+
+/** The part of the address after its space: a section, an element in hexadecimal, and something within that. */
+export function useRoute(): [section: string, element: string, detail: string] {
+  const [section = "", element = "", detail = ""] = useAddress().route.split("/");
   return [section, element, detail];
 }
 
-export const routeTo = (section: string, element?: Uint8Array, detail?: Uint8Array): string =>
-  ["#", section, element && hex(element), detail && hex(detail)].filter(Boolean).join("/");
+/** It is the same until the page is loaded again. */
+let tabSpace: string | undefined;
+
+/** Makes all addresses name the tab's space from now on, also an older one that the user opens. */
+export function nameSpaceInAddresses(space: string): void {
+  tabSpace = space;
+  const complete = () => {
+    const address = parseAddress(location.hash);
+    if (!address.space && !isLink(location.hash)) history.replaceState(null, "", formatAddress({ ...address, space }));
+  };
+  complete();
+  addEventListener("hashchange", complete);
+}
+
+/** Returns an address in the tab's space. Its second part is an element, or the name of a part of the section. */
+export function routeTo(section: string, element?: Uint8Array | string, detail?: Uint8Array): string {
+  const parts = [section, element, detail].map((part) => (part instanceof Uint8Array ? hex(part) : part));
+  return formatAddress({ space: tabSpace, route: parts.filter(Boolean).join("/") });
+}
 
 /** Why the user's last action failed. */
 export const problem = new Shared<string | undefined>(undefined);

@@ -50,3 +50,17 @@ export function When({ time, dated = false }: { time: Time | undefined; dated?: 
     </time>
   );
 }
+
+const minuteMs = 60_000;
+
+/** How long ago a time of this browser's clock was. */
+export function Ago({ time }: { time: number }) {
+  const age = Date.now() - time;
+  const [unit, unitMs] = age < hourMs ? ["minute", minuteMs] : age < dayMs ? ["hour", hourMs] : ["day", dayMs];
+  const n = Math.floor(age / unitMs);
+  return (
+    <time dateTime={new Date(time).toISOString()} title={moment(time)}>
+      {n < 1 ? "just now" : `${n} ${unit}${n === 1 ? "" : "s"} ago`}
+    </time>
+  );
+}

@@ -62,7 +62,7 @@ export interface Invitation {
 
 export interface Summary {
   element: Uint8Array;
-  state: "live" | "deleted" | "missing";
+  state: "live" | "deleted" | "missing" | "elsewhere";
   type: string;
   title: string;
 }

@@ -2,8 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { clip } from "./bytes.ts";
 import { Icon, type IconName } from "./icons.tsx";
-import { splitLinks } from "./links.ts";
-import { useSpace } from "./state.ts";
+import { routeTo, useSpace } from "./state.ts";
 
 export const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 
@@ -73,16 +72,6 @@ export function Empty({ icon, title, children }: { icon: IconName; title: string
   );
 }
 
-/** A user's text, with its web and mail addresses as links. */
-export function Linked({ text }: { text: string }) {
-  const link = (href: string) => (
-    <a href={href} target="_blank" rel="noopener noreferrer">
-      {href}
-    </a>
-  );
-  return <>{splitLinks(text).map((part) => (part.link ? link(part.text) : part.text))}</>;
-}
-
 /** The node's limit for titles, in bytes. */
 export const maxTitle = 200;
 
@@ -116,7 +105,7 @@ export function Tabs(props: { label: string; section: string; current: string; t
   return (
     <nav class="sheet-tabs" aria-label={props.label}>
       {props.tabs.map(({ name, label }) => (
-        <a key={name} href={`#/${props.section}${name && `/${name}`}`} aria-current={name === props.current ? "page" : undefined}>
+        <a key={name} href={routeTo(props.section, name)} aria-current={name === props.current ? "page" : undefined}>
           {label}
         </a>
       ))}

@@ -2,6 +2,7 @@
 
 import { fromBase64, toBase64, toHex } from "./bytes.ts";
 import { deleteDrafts } from "./drafts.ts";
+import { isQuotaError } from "./idb.ts";
 import { Joiner } from "./join.ts";
 import { NodeWorker } from "./node-worker.ts";
 import { Profile, type StoredSpace } from "./profile.ts";
@@ -67,7 +68,10 @@ export class Account {
 
   async select(id: string): Promise<void> {
     sessionStorage.setItem(tabSpaceKey, id);
-    await this.profile.set("current", id);
+    if ((await this.profile.get("current")) === id) return;
+    await this.profile.set("current", id).catch((error) => {
+      if (!isQuotaError(error)) throw error; // a full disk can be read
+    });
   }
 
   /** Loads the page again, with another space. */
@@ -154,7 +158,7 @@ export class Account {
   }
 }
 
-function summaryOf({ admission, servers, recoverable = false, linksTo, isDevice = linksTo !== undefined }: StoredSpace): SpaceSummary {
+export function summaryOf({ admission, servers, recoverable = false, linksTo, isDevice = linksTo !== undefined }: StoredSpace): SpaceSummary {
   return { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable, isDevice };
 }
 

@@ -1,4 +1,5 @@
-// The interface between the page and the node that runs in its tab. The page keeps no data of its own but drafts.
+// The interface between the page and the node that runs in its tab. The page keeps no data of its own but drafts, and notes on
+// closed spaces.
 
 import type { Account } from "./account.ts";
 import type { Admitter } from "./admitter.ts";
@@ -71,6 +72,8 @@ export interface Client {
   /** In base64. */
   readonly spaceID: string;
   readonly spaceName: string;
+  /** Whether the server lets in nobody but the founder and their devices. */
+  readonly isPersonal: boolean;
   /** The bytes that a user may write in each epoch, or 0 for any number. */
   readonly quota: number;
   readonly account: Account;
@@ -88,6 +91,8 @@ export interface Client {
   follow(request: string, fields: Fields, show: (body: Fields) => boolean): Promise<void>;
   /** Calls `show` now and after every change. */
   watchStatus(show: (status: Status) => void): () => void;
+  /** Reports whether all the user's writes and files are durable, once the disk says so too. */
+  settle(): Promise<boolean>;
   /** Makes the tab that owns the store give it up. */
   takeOver(): void;
   /** Applies from the next boot. A leaf polls for news, and relays nothing. */

@@ -16,8 +16,22 @@ const records = "records";
 const meta = "meta";
 const lifeKey = "life"; // the number of the latest boot, which alone may write
 const barrierKey = "barrier"; // written so that a strict transaction without records still syncs the disk
+const settledKey = "settled";
+
+/**
+ * The mark that every write and file of the user on a disk is durable. The node stores each of those with a strict commit, which
+ * deletes the mark in the same transaction, so no crash leaves a false one. An earlier release's page does not, but it counts a
+ * boot, and a mark holds only for the boot that made it.
+ */
+export interface Settled {
+  life: number;
+  operations: number;
+}
 
 export class Disk {
+  /** How many commits have been submitted, and how many strict ones. */
+  commits = 0;
+  strictCommits = 0;
   private readonly queue: (Commit | Read)[] = []; // the first is in progress
   private readonly aborted = new WeakSet<Commit | Read>();
   private readonly pager = new Pager();
@@ -59,7 +73,21 @@ export class Disk {
 
   /** Queues a commit or a read. Its result comes as an input. */
   submit(effect: Commit | Read): void {
+    if (effect.kind === "Commit") this.commits++;
+    if (isStrict(effect)) this.strictCommits++;
     if (this.queue.push(effect) === 1) this.work().catch(this.fail);
+  }
+
+  get isWritingStrictly(): boolean {
+    return this.queue.some(isStrict);
+  }
+
+  /** The caller must know that no strict commit has been submitted since the node had nothing unsent. */
+  markSettled(operations: number): Promise<void> {
+    const transaction = this.database.transaction(meta, "readwrite", { durability: "relaxed" });
+    this.abortUnlessOwner(transaction);
+    transaction.objectStore(meta).put({ life: this.storedLife, operations } satisfies Settled, settledKey);
+    return completionOf(transaction);
   }
 
   /** Drops what is queued. The transaction in progress may still commit. */
@@ -132,10 +160,8 @@ export class Disk {
       const put = this.wrapper ? await wrapDeviceKey(commit.put, this.wrapper) : commit.put;
       const durability = commit.strict ? "strict" : "relaxed";
       const transaction = this.database.transaction([records, meta], "readwrite", { durability });
-      const owner = transaction.objectStore(meta).get(lifeKey);
-      owner.onsuccess = () => {
-        if ((owner.result ?? 0) !== this.storedLife) transaction.abort(); // another tab has taken over
-      };
+      this.abortUnlessOwner(transaction);
+      if (commit.strict) transaction.objectStore(meta).delete(settledKey);
       if (empty) transaction.objectStore(meta).put(0, barrierKey);
       await Promise.all([completionOf(transaction), write(transaction, { ...commit, put })]);
       this.unsynced = !commit.strict;
@@ -145,6 +171,27 @@ export class Disk {
       this.broken = true;
       return CommitError.DiskFailed;
     }
+  }
+
+  private abortUnlessOwner(transaction: IDBTransaction): void {
+    const owner = transaction.objectStore(meta).get(lifeKey);
+    owner.onsuccess = () => {
+      if ((owner.result ?? 0) !== this.storedLife) transaction.abort(); // another tab has taken over
+    };
+  }
+}
+
+const isStrict = (effect: Commit | Read) => effect.kind === "Commit" && effect.strict;
+
+/** Returns the mark of a disk that no node has open, if it holds. */
+export async function readSettled(name: string): Promise<Settled | undefined> {
+  const database = await openDatabase(name, [records, meta]);
+  try {
+    const store = database.transaction(meta).objectStore(meta);
+    const [life, settled] = await Promise.all([resultOf<unknown>(store.get(lifeKey)), resultOf(store.get(settledKey) as IDBRequest<Settled | undefined>)]);
+    return settled?.life === life ? settled : undefined;
+  } finally {
+    database.close();
   }
 }
 

@@ -25,6 +25,11 @@ const keysOf = (space: string) => Object.keys(localStorage).filter((key) => key.
 /** A stored value is the time of its last change, a space, and the text. */
 const timeOf = (stored: string | null) => Number.parseInt(stored ?? "");
 
+const isKept = (key: string) => Date.now() - timeOf(localStorage.getItem(key)) < keepMs;
+
+/** Begins the names of the texts that only say what was last open. */
+export const openedPrefix = "opened ";
+
 export class Drafts {
   /** Has the texts also while localStorage is full. */
   private readonly texts = new Map<string, string | undefined>();
@@ -32,7 +37,7 @@ export class Drafts {
 
   constructor(private readonly space: string) {
     for (const key of keysOf(space)) {
-      if (!(Date.now() - timeOf(localStorage.getItem(key)) < keepMs)) localStorage.removeItem(key);
+      if (!isKept(key)) localStorage.removeItem(key);
     }
   }
 
@@ -70,6 +75,17 @@ export class Drafts {
 
   private get database(): Promise<IDBDatabase> {
     return (this.opened ??= openDatabase(databaseOf(this.space), [filesStore]));
+  }
+}
+
+/** Reports whether a closed space has a text or a file that the user has not sent. */
+export async function hasDrafts(space: string): Promise<boolean> {
+  if (keysOf(space).some((key) => isKept(key) && !key.startsWith(textPrefix(space) + openedPrefix))) return true;
+  const database = await openDatabase(databaseOf(space), [filesStore]);
+  try {
+    return (await resultOf(database.transaction(filesStore).objectStore(filesStore).count())) > 0;
+  } finally {
+    database.close();
   }
 }
 

@@ -29,7 +29,7 @@ interface Waiting {
 }
 
 export class Driver {
-  private disk!: Disk;
+  disk!: Disk;
   private readonly network: Network;
   private readonly timers = new Timers((input) => this.deliver(input));
   private inbox: Waiting[] = []; // inputs that arose during a step, or while the process was opening

@@ -1,15 +1,17 @@
-// Entering a space: by a link, or with an identity that has a role there.
+// Entering a space: by a link, with an identity that has a role there, or by founding it.
 
 import { type Bytes, fromBase64, toBase64 } from "./bytes.ts";
 import { InvalidInvitation, type Link, type SecretLink, type TokenLink } from "./link.ts";
 import type { NodeWorker } from "./node-worker.ts";
 import type { Profile, Seeds, StoredSpace } from "./profile.ts";
-import { type Admission, type Application, checkAdmission, type Member, pageServer, type Pending, post, Refused, serversOf, sleep } from "./protocol.ts";
+import { type Admission, type Application, checkAdmission, firstService, type Member, pageServer, type Pending } from "./protocol.ts";
+import { post, Refused, serversOf, sleep, type SpaceKind, Unsupported } from "./protocol.ts";
 import { newestCharter } from "./servers.ts";
 
 export interface Waiting {
   /** Who must come online before a link admits. */
   on: "admin" | "device";
+  space: Bytes;
   servers: string[];
 }
 
@@ -38,6 +40,26 @@ export class Joiner {
     const { space } = entered.admission;
     const linksTo = link.kind === "device" && link.user ? toBase64(link.user) : undefined;
     await this.profile.updateSpace(space, (stored) => ({ ...stored, ...entered, linksTo }));
+    return space;
+  }
+
+  /** Founds a space on the server of another, with the user's key in that one, and returns its id. After a failure it can be repeated. */
+  async found(beside: string, name: string, kind: SpaceKind): Promise<string> {
+    const home = await this.profile.space(beside);
+    const server = home?.servers.find(({ service }) => service === firstService)?.url;
+    if (!home || !server) throw new Error("This browser does not know the space's first server.");
+    const seeds = await this.profile.seeds(home);
+    const member = await this.member(seeds, fromBase64(beside));
+    const ask = async (genesis?: string) => (await post<Pending>(server, "/found", { ...member, name, kind, genesis })).body;
+    let reply = await ask().catch((error) => {
+      throw error instanceof Unsupported ? new Error("This server serves only one space. Its operator can update it.") : error;
+    });
+    if (reply.offer) reply = await ask(toBase64(await this.worker.genesis(seeds.identity, reply.offer)));
+    const { space } = reply;
+    if (typeof space !== "string") throw new Error("The server's reply names no space.");
+    if (await this.profile.space(space)) throw new Error("You have a space of that name already.");
+    const entered = await this.enter([server], await this.member(seeds, fromBase64(space)));
+    await this.profile.updateSpace(space, (stored) => stored ?? { ...entered, identity: home.identity });
     return space;
   }
 
@@ -85,11 +107,12 @@ export class Joiner {
     const device = link.kind === "device";
     // Anyone can write a link, so one for a space that the profile has does not say where the user's proof goes.
     const servers = stored ? stored.servers.map(({ url }) => url) : link.servers;
-    return this.enter(servers, member, { ...application, device }, () => onWaiting({ on: device ? "device" : "admin", servers }));
+    return this.enter(servers, member, { ...application, device }, () => onWaiting({ on: device ? "device" : "admin", space: link.space, servers }));
   }
 
   private async presentToken({ token, servers: [server] }: TokenLink): Promise<Entered> {
-    const atServer = (await this.profile.spaces()).findLast(({ servers }) => servers.some(({ url }) => url === server));
+    const firstSpaces = (await this.profile.spaces()).filter(({ admission }) => !admission.kind); // a token leads to no other
+    const atServer = firstSpaces.findLast(({ servers }) => servers.some(({ url }) => url === server));
     const seeds = await this.profile.seeds(atServer);
     const [identity, address_key] = await Promise.all([seeds.identity, seeds.address].map(async (seed) => toBase64(await this.worker.publicKey(seed))));
     const present = (genesis?: string) => post<Pending & Admission>(server, "/join", { token, identity, address_key, genesis });

@@ -25,6 +25,8 @@ export interface StoredSpace {
   isDevice?: boolean;
   /** What the user calls their linked devices, by key in base64. */
   deviceNames?: Record<string, string>;
+  /** Wrapped; see notes.ts. */
+  notes?: Bytes;
 }
 
 interface Entries {

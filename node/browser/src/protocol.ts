@@ -8,6 +8,8 @@ export interface Server {
   url: string;
 }
 
+export type SpaceKind = "personal" | "project";
+
 export interface Admission {
   name: string;
   space: string;
@@ -20,6 +22,8 @@ export interface Admission {
   servers?: Server[];
   from?: number;
   quota?: number;
+  /** A server's first space has none. */
+  kind?: SpaceKind;
   /** setup.FileLimits. */
   files?: { file: number; per_user: number; kept: number };
 }
@@ -57,6 +61,11 @@ export class Refused extends Error {
   override name = "Refused";
 }
 
+/** A server is of a release that lacks a route. */
+export class Unsupported extends Error {
+  override name = "Unsupported";
+}
+
 /** Longer than a server lets a request wait. */
 const timeoutMs = 40_000;
 
@@ -77,7 +86,8 @@ export async function post<T>(server: string, path: string, body: object, signal
   const reply = (await response.json().catch(() => null)) as (T & { error?: unknown }) | null;
   if (response.ok && reply) return { pending: response.status === 202, body: reply };
   if ([400, 403].includes(response.status) && typeof reply?.error === "string") throw new Refused(reply.error);
-  throw new Error(`The server at ${host} could not admit you (${typeof reply?.error === "string" ? reply.error : `status ${response.status}`}).`);
+  const Failure = [404, 405].includes(response.status) ? Unsupported : Error;
+  throw new Failure(`The server at ${host} could not admit you (${typeof reply?.error === "string" ? reply.error : `status ${response.status}`}).`);
 }
 
 /** Checks the types, and that a server has sent the space that was asked for. The node checks the values. */

@@ -1,5 +1,6 @@
 // A running tab's view of its space's servers: where they are, and the ICE servers that they name now.
 
+import { toHex } from "./bytes.ts";
 import type { Profile, StoredSpace } from "./profile.ts";
 import { type Admission, checkAdmission, type Member, post, Refused, type Server, serversOf, sleep } from "./protocol.ts";
 
@@ -17,10 +18,10 @@ export const newestCharter = 3;
 
 const stallTimeoutMs = 5_000;
 
-/** Reports whether one of some servers says that checkpoints have stalled. */
-export async function reportsStall(urls: string[]): Promise<boolean> {
+/** Reports whether one of some servers says that a space's checkpoints have stalled. */
+export async function reportsStall(space: Uint8Array, urls: string[]): Promise<boolean> {
   const ask = async (url: string) => {
-    const response = await fetch(new URL("/stall", url), { signal: AbortSignal.timeout(stallTimeoutMs) });
+    const response = await fetch(new URL(`/stall?space=${toHex(space)}`, url), { signal: AbortSignal.timeout(stallTimeoutMs) });
     return ((await response.json()) as { stalled?: unknown }).stalled === true;
   };
   const answers = await Promise.all(urls.map((url) => ask(url).catch(() => false)));

@@ -1,6 +1,7 @@
 // The page's entry to the driver.
 
 import type { Account } from "./account.ts";
+import { parseAddress } from "./address.ts";
 import { fromBase64 } from "./bytes.ts";
 import type { Client } from "./client.ts";
 import { acceptLinkOf, noteWhetherDevice } from "./device-link.ts";
@@ -15,12 +16,14 @@ class NoInvitation extends Error {
 }
 
 /**
- * Joins the space of the link in the address bar or, without one, returns to the tab's space. It resolves before the node
- * runs, and also if another tab owns the store. The client is also the global `lgos`.
+ * Joins the space of the link in the address bar, or opens the one that the address names, or else returns to the tab's space. It
+ * resolves before the node runs, and also if another tab owns the store. The client is also the global `lgos`.
  */
 export async function start(account: Account, onWaiting: (waiting: Waiting) => void): Promise<Client> {
   const releases = new Releases(account.profile);
   await followLink(account, onWaiting);
+  const named = await account.profile.space(parseAddress(location.hash).space);
+  if (named) await account.select(named.admission.space);
   const stored = await account.current();
   if (!stored) throw new NoInvitation("This browser has not joined a space. Open the invitation link that you were given.");
   const seeds = await account.profile.seeds(stored);

@@ -14,6 +14,7 @@ import { deleteRecordings, listRecordings } from "./recordings.ts";
 import { type Releases, setFailed } from "./releases.ts";
 import { Requests } from "./requests.ts";
 import type { Servers } from "./servers.ts";
+import { Settler } from "./settler.ts";
 import { Upgrader } from "./upgrader.ts";
 
 const stopped = { signaling: false, beacon: false, quorum: false, peers: 0, pending: 0, finality: "pending", recording: false } as const;
@@ -22,6 +23,7 @@ export class Tab implements Client {
   readonly identity: Uint8Array;
   readonly spaceID: string;
   readonly spaceName: string;
+  readonly isPersonal: boolean;
   readonly quota: number;
   readonly admitter: Admitter;
   readonly drafts: Drafts;
@@ -33,6 +35,7 @@ export class Tab implements Client {
   private status: Status = { phase: "starting", forcedLeaf: false, ...stopped };
   private running?: Boot;
   private finality?: FinalityWatch; // of that boot
+  private settler?: Settler; // likewise
   private epoch = 0; // counts the stops, so that a boot notices one that came while it was starting
   private starting = Promise.resolve();
   private services = new Set<number>(); // those to which a connection is open
@@ -48,6 +51,7 @@ export class Tab implements Client {
     this.identity = fromBase64(servers.member.identity);
     this.spaceID = admission.space;
     this.spaceName = admission.name;
+    this.isPersonal = admission.kind === "personal";
     this.quota = admission.quota ?? 0;
     this.drafts = new Drafts(admission.space);
     this.store = storeOf(admission.space);
@@ -94,6 +98,10 @@ export class Tab implements Client {
     this.watchers.add(show);
     show(this.status);
     return () => this.watchers.delete(show);
+  }
+
+  async settle(): Promise<boolean> {
+    return (await this.settler?.settle()) ?? false;
   }
 
   takeOver(): void {
@@ -159,6 +167,7 @@ export class Tab implements Client {
     }
     this.setOnTrial(undefined);
     if (epoch !== this.epoch) return;
+    this.settler = new Settler(booted.driver.disk, () => this.read("view_storage"));
     this.finality = new FinalityWatch(
       () => this.read("view_finality"),
       (finality) => update({ finality }),
@@ -189,6 +198,8 @@ export class Tab implements Client {
     this.epoch++;
     this.running = undefined;
     this.finality?.end();
+    this.settler?.end();
+    this.settler = undefined;
     this.requests.detach();
     this.update({ ...status, ...stopped });
     running?.close();

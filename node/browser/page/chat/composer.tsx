@@ -10,6 +10,7 @@ import { MentionField } from "../mentions/field.tsx";
 import { usersIn } from "../mentions/names.ts";
 import { report, Shared, useSpace, useWrite } from "../state.ts";
 import { count, IconButton, size, submitTo } from "../widgets.tsx";
+import { linkTargets } from "./links.ts";
 import { fits } from "./text.ts";
 import { attachAll, changeUnsent, nameOf, newUnsent, unsentFiles } from "./unsent.ts";
 
@@ -116,6 +117,7 @@ export function Composer({ channel, thread, placeholder, onSend }: Props) {
     }
     draft.store();
     const op = accepted.body.op as Uint8Array;
+    void linkTargets(client, firstElement(op), sent.text);
     const note = (state: Delivery) => deliveries.update((all) => ({ ...all, [hex(op)]: state }));
     const attached = sent.files.length > 0 ? await attachAll(client, firstElement(op), sent.files) : [];
     note("sent");

@@ -9,6 +9,7 @@ import { Icon, type IconName } from "../icons.tsx";
 import { BackToList } from "../layout.tsx";
 import { channelLabel, ChannelMark, type ListedChannel } from "../messenger/channels.tsx";
 import { isElementID } from "../read.ts";
+import { CopyLink } from "../spaces/links.tsx";
 import { report, routeTo, useRoute, useSpace, useView } from "../state.ts";
 import type { Channel } from "../views.ts";
 import { count, Empty } from "../widgets.tsx";
@@ -120,6 +121,7 @@ export function Conversation({ channel: card, channels, aside, setAside }: Props
           {view && view.count > 0 && <AgentButton label="Summarize" agent="triage" args={{ channel }} />}
           {toggle("threads", "threads", "Threads", withNews)}
           {toggle("search", "search", "Search")}
+          <CopyLink element={channel} />
           {manageable && toggle("settings", "settings", "Channel settings")}
         </div>
         <div class="chat-hints">

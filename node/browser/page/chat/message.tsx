@@ -6,20 +6,21 @@ import { ElementLink, nounOf } from "../elements.tsx";
 import { isTypingElsewhere } from "../focus.ts";
 import { Icon } from "../icons.tsx";
 import { submits } from "../keyboard.ts";
+import { Linked } from "../linked.tsx";
 import { MentionField } from "../mentions/field.tsx";
 import { usersIn } from "../mentions/names.ts";
 import { same, useStable } from "../read.ts";
+import { CopyLink, foreignTarget, TargetLink } from "../spaces/links.tsx";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { When } from "../times.tsx";
 import { useDeletion } from "../trash/deletion.tsx";
-import { Avatar, IconButton, Linked, submitTo } from "../widgets.tsx";
+import { Avatar, IconButton, submitTo } from "../widgets.tsx";
 import { AttachedFile } from "./attachments.tsx";
 import { type Delivery, textForFiles } from "./composer.tsx";
+import { isInText, linkTargets, maxLinks } from "./links.ts";
 import { ReactionPicker, Reactions } from "./reactions.tsx";
 import { fits } from "./text.ts";
 import { type ChatMessage, type Link, startedFrom } from "./views.ts";
-
-const maxLinks = 8;
 
 interface Props {
   message: ChatMessage;
@@ -71,7 +72,8 @@ function Body({ message, continues, target, threadFollows, state, startThread }:
   const mine = isMe(message.author);
   const removable = canWrite && (isAdmin || mine);
   const onlyFiles = message.attachments.length > 0 && standsForFiles(message);
-  const links = message.links.filter((link) => link.state === "live" && !(threadFollows && link === answer)).slice(0, maxLinks);
+  const isListed = (link: Link) => (link.space ? !isInText(link, message.text) : link.state === "live" && !(threadFollows && link === answer));
+  const links = message.links.filter(isListed).slice(0, maxLinks);
   const delivery = state === "durable" ? "Saved on the server" : "Saved in this browser, not yet on the server";
   const classes = ["message", continues && "continues", message.mentions.some(isMe) && "mentioned", target && "target", threadFollows && "answered"];
   return (
@@ -89,11 +91,12 @@ function Body({ message, continues, target, threadFollows, state, startThread }:
       }}
     >
       {!continues && <Avatar user={message.author} />}
-      {reached && canWrite && mode !== "editing" && (
+      {reached && mode !== "editing" && (
         <span class="message-tools" role="group" aria-label="Actions">
-          <IconButton icon="smile" label="Add a reaction" onClick={() => setMode(mode ? undefined : "reacting")} />
-          {startThread && <IconButton icon="reply" label="Reply in a thread" onClick={reply} />}
-          {mine && <IconButton icon="edit" label="Edit message" onClick={() => setMode("editing")} />}
+          {canWrite && <IconButton icon="smile" label="Add a reaction" onClick={() => setMode(mode ? undefined : "reacting")} />}
+          {canWrite && startThread && <IconButton icon="reply" label="Reply in a thread" onClick={reply} />}
+          {canWrite && mine && <IconButton icon="edit" label="Edit message" onClick={() => setMode("editing")} />}
+          <CopyLink element={message.message} />
           {removable && <IconButton icon="trash" label="Delete message" onClick={remove} />}
         </span>
       )}
@@ -126,13 +129,20 @@ function Body({ message, continues, target, threadFollows, state, startThread }:
         {message.reactions.length > 0 && <Reactions message={message} refocus={refocus} />}
         {mode === "reacting" && <ReactionPicker message={message} close={finish} />}
         {links.map((link) => (
-          <p key={hex(link.reference)} class="message-link">
-            <span>{nounOf(link.type)}</span> <ElementLink to={link} />
-          </p>
+          <ListedLink key={hex(link.reference)} link={link} />
         ))}
         <Hints hints={message.hints} compact />
       </div>
     </article>
+  );
+}
+
+function ListedLink({ link }: { link: Link }) {
+  const target = foreignTarget(link);
+  return (
+    <p class="message-link">
+      <span>{target ? "link" : nounOf(link.type)}</span> {target ? <TargetLink target={target} /> : <ElementLink to={link} />}
+    </p>
   );
 }
 
@@ -153,7 +163,9 @@ function Editing({ message, finish }: { message: ChatMessage; finish: () => void
     const mentions = usersIn(wanted, space);
     const changed = !same(mentions, usersIn(message.text, space));
     const accepted = await write("edit the message", "edit_message", { message: message.message, text: wanted, ...(changed && { mentions }) });
-    if (accepted) finish();
+    if (!accepted) return;
+    void linkTargets(space.client, message.message, wanted, message);
+    finish();
   };
   return (
     <form class="message-editing" onSubmit={submitTo(save)}>

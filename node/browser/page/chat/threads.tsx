@@ -4,6 +4,7 @@ import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { clip, firstElement, hex } from "../bytes.ts";
 import { same, useRead } from "../read.ts";
+import { CopyLink } from "../spaces/links.tsx";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { When } from "../times.tsx";
 import { useDeletion } from "../trash/deletion.tsx";
@@ -148,6 +149,7 @@ export function OpenThread({ view, thread, target, close }: ThreadProps) {
   const actions = (
     <>
       {summarize}
+      {messages && <CopyLink element={thread} />}
       {canWrite && messages && <IconButton icon="edit" label="Rename or delete the thread" onClick={() => setManaging(!managing)} />}
     </>
   );

@@ -21,6 +21,8 @@ export interface Link extends Summary {
   reference: Uint8Array;
   direction: "in" | "out";
   label: string;
+  /** Only if the other end lies in another space. */
+  space?: Uint8Array;
 }
 
 export interface ChatMessage extends Message {

@@ -4,6 +4,7 @@ import type { Status } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
 import { BackToList, onPhone, PhoneMenu } from "../layout.tsx";
+import { CopyLink } from "../spaces/links.tsx";
 import { explain, routeTo, Shared, useSpace, useStatus, useWrite } from "../state.ts";
 import { useDeletion } from "../trash/deletion.tsx";
 import type { DocumentCard } from "../views.ts";
@@ -127,6 +128,7 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
         {phone && writable && !compared && <ToolbarSwitch on={formats} set={setFormats} />}
         <PhoneMenu class="icon-button" face={menuFace}>
           {phone && bar}
+          <CopyLink element={card.document} />
           <button class="icon-button" aria-label="Deleted blocks" title="Deleted blocks" aria-expanded={showsDeleted} onClick={() => setShowsDeleted(!showsDeleted)}>
             <Icon name="history" />
           </button>

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { CheckField, NumberField, TitleField } from "../records/fields.tsx";
+import { CopyLink } from "../spaces/links.tsx";
 import { routeTo, useSpace } from "../state.ts";
 import { useDeletion } from "../trash/deletion.tsx";
 import { IconButton } from "../widgets.tsx";
@@ -66,6 +67,7 @@ export function Details({ element, columns, close }: { element: string; columns:
     <aside class="plan-details" aria-label="Details" ref={panel} tabIndex={-1} onKeyDown={(event) => event.key === "Escape" && leave()}>
       <div class="pane-header">
         <h2>{found?.kind ?? "Details"}</h2>
+        {found && <CopyLink element={found.id} />}
         <IconButton icon="close" label="Close details" onClick={leave} />
       </div>
       <div class="plan-form">

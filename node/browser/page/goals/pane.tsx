@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { BackToList } from "../layout.tsx";
 import { Switch } from "../records/parts.tsx";
+import { CopyLink } from "../spaces/links.tsx";
 import { Shared, useView } from "../state.ts";
 import { count, IconButton } from "../widgets.tsx";
 import { Board } from "./board.tsx";
@@ -46,6 +47,7 @@ export function GoalPane(props: { plan: Plan; goal?: Goal; opened?: string; setO
             <BackToList />
             <h2>{goal?.title ?? "All tasks"}</h2>
             {goal && <IconButton icon="edit" label="Open goal" onClick={() => open(goal.goal)} />}
+            {goal && <CopyLink element={goal.goal} />}
             <span class="muted">{`${done} of ${count(total, "task")} done`}</span>
           </div>
           <Switch label="Screens" choices={screens} chosen={screen} choose={(choice) => chosenScreen.update(() => choice)} />

@@ -1,7 +1,7 @@
 // Events as sentences.
 import { hex } from "../bytes.ts";
-import { ElementLink, nounOf, routeOf, titleOf } from "../elements.tsx";
-import { useSpace } from "../state.ts";
+import { ElementLink, nounOf, routeOf, titleIn, titleOf } from "../elements.tsx";
+import { type Space, useSpace } from "../state.ts";
 import { When } from "../times.tsx";
 import type { Summary } from "../views.ts";
 import { Avatar, count } from "../widgets.tsx";
@@ -46,6 +46,12 @@ function describe(item: Item): [verb: string, object?: Summary] {
   if (n > 1) return [`added ${count(n, noun)} to`, project];
   const [verb, of] = creations.get(type) ?? [`created the ${noun}`, "subject"];
   return [verb, of === "project" ? project : subject];
+}
+
+/** Returns an event as plain text. */
+export function sentenceOf(space: Space, item: Item): string {
+  const [verb, object] = describe(item);
+  return [space.nameOf(item.author), verb, object && titleIn(space, object)].filter(Boolean).join(" ");
 }
 
 /** Keeps the newest of each series of events that read the same, such as the keystrokes of several writers. */

@@ -12,8 +12,8 @@ const firstReadMs = 1_000;
 
 export const unreadOf = (notifications: Notification[]): Notification[] => condensed(notifications.filter(({ read }) => !read));
 
-/** Counts the unread notifications, and those among them that are no new message, which Chat or Messenger counts too. */
-export function useUnreadNotifications(): { all: number; besideMessages: number } {
+/** Returns the unread notifications once they are known, and counts those that are no new message, which Chat or Messenger counts too. */
+export function useUnreadNotifications(): { all?: Notification[]; besideMessages: number } {
   const [due, setDue] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setDue(true), firstReadMs);
@@ -23,6 +23,6 @@ export function useUnreadNotifications(): { all: number; besideMessages: number 
   return useMemo(() => {
     const unread = unreadOf(notifications ?? []);
     const messages = unread.filter(({ event, type }) => event === "node_created" && type === "Message");
-    return { all: unread.length, besideMessages: unread.length - messages.length };
+    return { all: notifications && unread, besideMessages: unread.length - messages.length };
   }, [notifications]);
 }

@@ -2,9 +2,10 @@
 import { useId } from "preact/hooks";
 import { hex, utf8Length } from "../bytes.ts";
 import { useDraft } from "../drafts.ts";
+import { Linked } from "../linked.tsx";
 import { Group, keepFocus } from "../records/parts.tsx";
 import { useSpace, useView, useWrite } from "../state.ts";
-import { Linked, submitTo } from "../widgets.tsx";
+import { submitTo } from "../widgets.tsx";
 import { StateTag } from "./progress.tsx";
 import { type Assignment, type Lesson, limit, type Submission } from "./views.ts";
 

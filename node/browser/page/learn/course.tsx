@@ -5,6 +5,7 @@ import { Icon } from "../icons.tsx";
 import { BackToList } from "../layout.tsx";
 import { Links } from "../records/links.tsx";
 import { Figure, Group, Switch } from "../records/parts.tsx";
+import { CopyLink } from "../spaces/links.tsx";
 import { routeTo, useSpace, useView } from "../state.ts";
 import { useDeletion } from "../trash/deletion.tsx";
 import { count, IconButton } from "../widgets.tsx";
@@ -45,6 +46,7 @@ export function CoursePane({ syllabus }: { syllabus: Syllabus }) {
           {title || "Untitled"}
         </h2>
         <span class="muted">{isMe(teacher) ? "You teach it" : `By ${nameOf(teacher)}`}</span>
+        <CopyLink element={syllabus.course.course} />
         {(teaches || isAdmin) && <IconButton icon="trash" label="Delete course" onClick={() => void remove()} />}
       </div>
       {hasLostTeacher(space, syllabus.course) && (

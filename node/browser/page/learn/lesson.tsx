@@ -4,6 +4,7 @@ import { hex } from "../bytes.ts";
 import { Icon } from "../icons.tsx";
 import { Links } from "../records/links.tsx";
 import { Group, keepFocus, Switch } from "../records/parts.tsx";
+import { CopyLink } from "../spaces/links.tsx";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Assignments } from "./assignments.tsx";
 import { beingEdited, useArrival } from "./course.tsx";
@@ -38,6 +39,7 @@ export function LessonPane({ syllabus, lesson, courses }: { syllabus: Syllabus; 
         <h2 ref={heading} tabIndex={-1}>
           {lesson.title || "Untitled"}
         </h2>
+        <CopyLink element={lesson.lesson} />
         {canWrite && !editing && <StateTag state={lesson.state} />}
       </div>
       {teaches && <Switch label="Screens" choices={screens} chosen={screen} choose={choose} />}

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import type { Fields } from "../../src/client.ts";
 import { clip, hex } from "../bytes.ts";
 import { same, useRead } from "../read.ts";
-import { useSpace, useWrite } from "../state.ts";
+import { routeTo, useSpace, useWrite } from "../state.ts";
 import { dayMs } from "../times.tsx";
 import { useDeletion } from "../trash/deletion.tsx";
 import type { Clause } from "../views.ts";
@@ -151,7 +151,7 @@ function NewPlan({ access, done }: { access: Access; done: () => void }) {
   if (!role) {
     return (
       <p>
-        A plan offers a custom role. <a href="#/members/roles">Define one</a> first. <button onClick={done}>Close</button>
+        A plan offers a custom role. <a href={routeTo("members", "roles")}>Define one</a> first. <button onClick={done}>Close</button>
       </p>
     );
   }

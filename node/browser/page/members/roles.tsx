@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { clip, hex } from "../bytes.ts";
 import { Checks, ProjectChoice } from "../choices.tsx";
 import { same } from "../read.ts";
-import { useSpace, useWrite } from "../state.ts";
+import { routeTo, useSpace, useWrite } from "../state.ts";
 import { useDeletion } from "../trash/deletion.tsx";
 import type { Clause } from "../views.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
@@ -57,7 +57,7 @@ export function Roles({ access }: { access: Access }) {
       <section class="panel">
         <h2>Custom roles</h2>
         <p class="muted">
-          A role names a level with a policy. Admins give it under <a href="#/members/access">Access</a>, or sell it in a <a href="#/members/plans">plan</a>.
+          A role names a level with a policy. Admins give it under <a href={routeTo("members", "access")}>Access</a>, or sell it in a <a href={routeTo("members", "plans")}>plan</a>.
         </p>
         <ul class="rows" aria-label="Custom roles">
           {access.roles.map((role) => (

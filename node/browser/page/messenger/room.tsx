@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { AgentButton } from "../agents/run.tsx";
 import { Calls, StartCall } from "../call/panel.tsx";
 import { BackToList } from "../layout.tsx";
+import { CopyLink } from "../spaces/links.tsx";
 import { routeTo, useSpace, useView } from "../state.ts";
 import { Empty } from "../widgets.tsx";
 import { Conversation } from "./conversation.tsx";
@@ -34,6 +35,7 @@ export function RoomPane({ room }: { room: Room }) {
           {roomKinds[room.kind].label}
         </small>
         {view?.member && view.channel && view.messages.length > 0 && <AgentButton label="Summarize" agent="triage" args={{ channel: view.channel }} />}
+        <CopyLink element={room.room} />
         {view && <StartCall room={view} />}
       </div>
       {reply && !view && (

@@ -1,13 +1,14 @@
 // An element's links to those of any application, and the agents' hints about it.
-import { useState } from "preact/hooks";
-import type { Client } from "../../src/client.ts";
+import { useRef, useState } from "preact/hooks";
+import type { Client, Fields } from "../../src/client.ts";
 import { Hints } from "../agents/hints.tsx";
 import { AgentButton } from "../agents/run.tsx";
 import { hex } from "../bytes.ts";
 import { ElementLink, nounOf } from "../elements.tsx";
 import { isTypingElsewhere } from "../focus.ts";
 import { readChannels } from "../messenger/channels.tsx";
-import { useSpace, useWrite } from "../state.ts";
+import { fieldsOf, foreignTarget, TargetLink, targetOf } from "../spaces/links.tsx";
+import { report, useSpace, useWrite } from "../state.ts";
 import type { Hint, Summary } from "../views.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
 import { options } from "./fields.tsx";
@@ -19,9 +20,13 @@ export interface Link extends Summary {
   reference: Uint8Array;
   direction: "in" | "out";
   label: string;
+  /** Only if the other end lies in another space. */
+  space?: Uint8Array;
 }
 
 function OtherEnd({ link }: { link: Link }) {
+  const target = foreignTarget(link);
+  if (target) return <span><TargetLink target={target} /></span>;
   if (link.state !== "live") return <span class="muted">{link.state === "deleted" ? "Something that was deleted" : "Something that has not arrived yet"}</span>;
   return (
     <span>
@@ -58,18 +63,26 @@ function LinkAdder({ from, links, done }: { from: Uint8Array; links: Link[]; don
   const { client } = useSpace();
   const write = useWrite();
   const [choice, setChoice] = useState("");
+  const [pasted, setPasted] = useState("");
+  const form = useRef<HTMLFormElement>(null);
   const taken = new Set([from, ...links.map((link) => link.element)].map((element) => hex(element)));
   const targets = useLoaded("targets", () => readTargets(client))?.filter(({ element }) => !taken.has(hex(element))) ?? [];
   const chosen = targets.find(({ element }) => hex(element) === choice);
+  const readPasted = (): Fields | undefined => {
+    const target = targetOf(pasted.trim());
+    if (!target) report("add the link", "that is not the address of an element. Press “Copy link” on one, in any of your spaces, and paste all of it");
+    return target && fieldsOf(target, client.spaceID);
+  };
   const submit = async () => {
-    const accepted = chosen && (await write("add the link", "add_link", { from, to: chosen.element }));
+    const to = pasted.trim() ? readPasted() : chosen && { to: chosen.element };
+    const accepted = to && (await write("add the link", "add_link", { from, ...to }));
     if (!accepted) return;
-    if (!isTypingElsewhere()) keepFocus();
+    if (!isTypingElsewhere(form.current)) keepFocus();
     done();
   };
   return (
-    <form class="record-adder" onSubmit={submitTo(submit)}>
-      <select aria-label="Link to" value={choice} onChange={(event) => setChoice(event.currentTarget.value)}>
+    <form ref={form} class="record-adder" onSubmit={submitTo(submit)}>
+      <select aria-label="Link to" disabled={pasted.trim() !== ""} value={choice} onChange={(event) => setChoice(event.currentTarget.value)}>
         <option value="">Link to…</option>
         {[...new Set(targets.map(({ kind }) => kind))].map((kind) => (
           <optgroup key={kind} label={kind}>
@@ -77,7 +90,8 @@ function LinkAdder({ from, links, done }: { from: Uint8Array; links: Link[]; don
           </optgroup>
         ))}
       </select>
-      <button aria-label="Add the link" aria-disabled={!chosen}>
+      <input aria-label="Or paste a copied link" placeholder="Or paste a copied link" autocomplete="off" value={pasted} onInput={(e) => setPasted(e.currentTarget.value)} />
+      <button aria-label="Add the link" aria-disabled={!chosen && pasted.trim() === ""}>
         Add
       </button>
     </form>

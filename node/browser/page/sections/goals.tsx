@@ -8,7 +8,7 @@ import { isElementID, reach, useLoaded } from "../read.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Creator } from "../widgets.tsx";
 
-const allTasks = "#/goals/all";
+const allTasks = () => routeTo("goals", "all");
 
 /** The element is "all", a goal, or a task or a milestone, whose details then open in its goal. */
 export function Goals({ element }: { element: string }) {
@@ -35,7 +35,7 @@ export function Goals({ element }: { element: string }) {
   };
   const close = () => setOpened(undefined);
   const links = [
-    <a key="all" href={allTasks} aria-current={open ? undefined : "page"} onClick={close}>
+    <a key="all" href={allTasks()} aria-current={open ? undefined : "page"} onClick={close}>
       <Icon name="goals" />
       <span class="label">All tasks</span>
     </a>,
@@ -60,9 +60,9 @@ function useHome(plan: Plan | undefined, element: string): string | undefined {
   const find = async () => {
     if (!plan || !isElementID(element)) return undefined;
     const card = plan.cards.get(element);
-    if (card) return card.goal ? routeTo("goals", card.goal.element) : allTasks;
+    if (card) return card.goal ? routeTo("goals", card.goal.element) : allTasks();
     const shared = [...plan.events.map(({ event }) => event), ...plan.resources.map(({ resource }) => resource)];
-    if (shared.some((id) => hex(id) === element)) return allTasks;
+    if (shared.some((id) => hex(id) === element)) return allTasks();
     const goal = await reach(client, element, "->part_of:2 Goal");
     return goal && routeTo("goals", goal);
   };

@@ -5,6 +5,8 @@ import "../hub/hub.css";
 import { condensed, Items } from "../hub/items.tsx";
 import { hubFields, unreadOf } from "../hub/unread.ts";
 import type { HubView } from "../hub/views.ts";
+import { useFreshSpaces } from "../spaces/known.ts";
+import { OtherSpacesNews } from "../spaces/news.tsx";
 import { useSpace, useView, useWrite } from "../state.ts";
 import { Badge, Sheet, Tabs } from "../widgets.tsx";
 
@@ -28,7 +30,8 @@ export function Hub({ element }: { element: string }) {
 }
 
 function Overview({ hub }: { hub: HubView }) {
-  const { canWrite } = useSpace();
+  const { client, canWrite } = useSpace();
+  const others = useFreshSpaces(client).filter(({ id }) => id !== client.spaceID);
   const write = useWrite();
   const unread = unreadOf(hub.notifications);
   const mentionsFirst = unread.toSorted((a, b) => Number(b.reason === "mention") - Number(a.reason === "mention"));
@@ -45,7 +48,8 @@ function Overview({ hub }: { hub: HubView }) {
           <Beginning label="Notifications" items={mentionsFirst} most={shownAtFirst.notifications} />
         </>
       )}
-      <h2 class="visually-hidden">Dashboard</h2>
+      {others.length > 0 && <OtherSpacesNews others={others} />}
+      <h2 class={others.length > 0 ? "heading" : "visually-hidden"}>{others.length > 0 ? "This space" : "Dashboard"}</h2>
       <Dashboard hub={hub} />
       <div class="heading">
         <h2>Recent activity</h2>

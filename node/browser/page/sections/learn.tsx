@@ -23,7 +23,7 @@ export function Learn({ element }: { element: string }) {
     return accepted !== undefined;
   };
   const links = [
-    <a key="all" href="#/learn/all" aria-current={showsAll ? "page" : undefined}>
+    <a key="all" href={routeTo("learn", "all")} aria-current={showsAll ? "page" : undefined}>
       <Icon name="learn" />
       <span class="label">All courses</span>
     </a>,

@@ -11,7 +11,7 @@ import { Roles } from "../members/roles.tsx";
 import { describeGrant, limitsOf } from "../members/terms.tsx";
 import { Upgrade } from "../members/upgrade.tsx";
 import { maxName, useAccess } from "../members/views.ts";
-import { report, useSpace, useWrite } from "../state.ts";
+import { report, routeTo, useSpace, useWrite } from "../state.ts";
 import { Undone } from "../undone.tsx";
 import type { Member } from "../views.ts";
 import { Avatar, count, IconButton, Sheet, size, Tabs } from "../widgets.tsx";
@@ -56,8 +56,9 @@ function People() {
           <Row key={hex(member.user)} member={member} showsKey={showsKeys} />
         ))}
       </ul>
-      {isAdmin && <Invitations />}
-      {isAdmin && (
+      {client.isPersonal && <p class="muted">This is a personal space, so nobody can be invited. Add your other devices under Settings.</p>}
+      {isAdmin && !client.isPersonal && <Invitations />}
+      {isAdmin && !client.isPersonal && (
         <details>
           <summary>Bring back a former member</summary>
           <AddByKey />
@@ -146,7 +147,7 @@ function Row({ member, showsKey }: { member: Member; showsKey: boolean }) {
         {showsKey && <code class="key">{hex(user)}</code>}
         {limits.length > 0 && (
           <p>
-            <a href="#/members/access">{limits.join("; ")}</a>
+            <a href={routeTo("members", "access")}>{limits.join("; ")}</a>
           </p>
         )}
       </div>

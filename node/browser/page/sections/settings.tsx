@@ -8,6 +8,7 @@ import { Recordings } from "../settings/recordings.tsx";
 import { Recovery, Restore } from "../settings/recovery.tsx";
 import { Spaces } from "../settings/spaces.tsx";
 import { Updates } from "../settings/updates.tsx";
+import { Founding } from "../spaces/founding.tsx";
 import { useSpace } from "../state.ts";
 import { Sheet } from "../widgets.tsx";
 
@@ -30,6 +31,7 @@ export function Settings() {
       <section class="panel">
         <h2>Spaces</h2>
         <Spaces client={client} />
+        <Founding />
         <details>
           <summary>Add those of a recovery file</summary>
           <Restore account={client.account} />

@@ -1,8 +1,10 @@
 // The spaces of the profile. A tab shows one of them at a time.
-import { useEffect, useState } from "preact/hooks";
-import type { SpaceSummary } from "../../src/account.ts";
+import { useState } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
+import { drop } from "../../src/dropping.ts";
 import { isLink } from "../../src/link.ts";
+import { type KnownSpace, loadSpaces, useFreshSpaces } from "../spaces/known.ts";
+import { addressOf, News } from "../spaces/news.tsx";
 import { explain } from "../state.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
 import { type Removal, RemovalDialog } from "./removal.tsx";
@@ -14,15 +16,29 @@ function fragmentOf(text: string): string {
   return new URLSearchParams(url.hash).has("at") ? url.hash : `${url.hash}&at=${encodeURIComponent(url.origin)}`;
 }
 
+const aboutDropping = "Frees its storage. You stay a member, and the space is fetched again when you open it.";
+
 export function Spaces({ client }: { client: Client }) {
   const { account, spaceID } = client;
   const [removal, setRemoval] = useState<Removal>();
-  const [spaces, setSpaces] = useState<SpaceSummary[]>([]);
+  const spaces = useFreshSpaces(client);
+  const [dropping, setDropping] = useState(false);
   const [link, setLink] = useState("");
   const [failure, setFailure] = useState<string>();
   const fail = (error: unknown) => setFailure(explain(error));
-  const list = () => account.spaces().then(setSpaces, fail);
-  useEffect(() => void list(), [account]);
+  const list = () => loadSpaces(client).catch(fail);
+  const dropCopy = async ({ id, name }: KnownSpace) => {
+    setFailure(undefined);
+    setDropping(true);
+    try {
+      const stored = await account.profile.space(id);
+      if (stored) await drop(account, stored);
+    } catch (error) {
+      setFailure(`This browser keeps ${name}: ${explain(error)}.`);
+    }
+    await list();
+    setDropping(false);
+  };
   const askToRemove = async (id: string) => {
     const space = (await account.spaces()).find((space) => space.id === id); // a recovery file may have it by now
     if (!space) return list();
@@ -35,24 +51,37 @@ export function Spaces({ client }: { client: Client }) {
   const join = () => Promise.resolve().then(() => location.assign(fragmentOf(link))).catch(fail);
   return (
     <div class="stack">
-      <ul class="rows" aria-label="Spaces">
+      <ul class="rows space-rows" aria-label="Spaces">
         {spaces.map((space) => (
           <li key={space.id}>
             <div>
               <strong>{space.name}</strong>
               <p class="muted">{space.host}</p>
+              {space.id !== spaceID && <News space={space} />}
             </div>
-            {space.id === spaceID ? (
-              <span class="chip">In this tab</span>
-            ) : (
-              <button aria-label={`Open ${space.name}`} onClick={() => void account.show(space.id).catch(fail)}>
-                Open
-              </button>
-            )}
-            <IconButton icon="trash" label={`Remove ${space.name} from this browser`} onClick={() => void askToRemove(space.id).catch(fail)} />
+            <span class="buttons">
+              {space.id === spaceID ? (
+                <span class="chip">In this tab</span>
+              ) : (
+                <button aria-label={`Open ${space.name}`} onClick={() => location.assign(addressOf(space))}>
+                  Open
+                </button>
+              )}
+              {space.id !== spaceID && space.stored && (
+                <button aria-label={`Drop the copy of ${space.name}`} title={aboutDropping} disabled={dropping} onClick={() => void dropCopy(space)}>
+                  Drop the copy
+                </button>
+              )}
+              <IconButton icon="trash" label={`Remove ${space.name} from this browser`} onClick={() => void askToRemove(space.id).catch(fail)} />
+            </span>
           </li>
         ))}
       </ul>
+      {failure && (
+        <p class="error" role="alert">
+          {failure}
+        </p>
+      )}
       {removal && <RemovalDialog client={client} {...removal} onClose={closeRemoval} />}
       <form class="field" onSubmit={submitTo(join)}>
         <label>
@@ -61,11 +90,6 @@ export function Spaces({ client }: { client: Client }) {
         </label>
         <button>Join</button>
       </form>
-      {failure && (
-        <p class="error" role="alert">
-          {failure}
-        </p>
-      )}
     </div>
   );
 }

@@ -1,7 +1,8 @@
 import { useState } from "preact/hooks";
 import { firstElement, hex } from "../../bytes.ts";
+import { Linked } from "../../linked.tsx";
 import { useSpace, useWrite } from "../../state.ts";
-import { count, Creator, Linked } from "../../widgets.tsx";
+import { count, Creator } from "../../widgets.tsx";
 import type { Branch } from "../views.ts";
 import { usePart, useWorkspace } from "../workspace.ts";
 import { Closed, focusPanel, TextForm } from "./parts.tsx";

@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { firstElement, hex } from "../../bytes.ts";
+import { Linked } from "../../linked.tsx";
 import { mentionsIn } from "../../mentions/names.ts";
 import { report, useSpace, useWrite } from "../../state.ts";
 import { useDeletion } from "../../trash/deletion.tsx";
-import { IconButton, Linked } from "../../widgets.tsx";
+import { IconButton } from "../../widgets.tsx";
 import type { Passage } from "../anchors.ts";
 import { type Highlight, setHighlights } from "../highlights.ts";
 import { characterKeys } from "../stored.ts";

@@ -1,0 +1,70 @@
+// Asks the servers how much has been written in a profile's spaces, without opening them.
+
+import type { Account } from "./account.ts";
+import { fromBase64 } from "./bytes.ts";
+import type { Notes } from "./notes.ts";
+import type { StoredSpace } from "./profile.ts";
+import { type Member, post } from "./protocol.ts";
+
+export interface Counts {
+  operations: number;
+  /** The operations of other users, which leaves out checkpoints. */
+  changes: number;
+}
+
+/** A server's answer about a space, and when it came. It has no counts if the server does not admit the user there. */
+export interface Activity {
+  at: number;
+  counts?: Counts;
+}
+
+/** The most that one request may name. */
+const maxSpaces = 32;
+
+const timeoutMs = 10_000;
+
+/** Returns the answers by the spaces' ids. A space for which no server has answered is missing. */
+export async function askActivity(account: Account, spaces: StoredSpace[]): Promise<Map<string, Activity>> {
+  const answers = new Map<string, Activity>();
+  const urlsOf = ({ servers }: StoredSpace) => servers.map(({ url }) => url);
+  const proofOf = async (stored: StoredSpace) => account.joiner.member(await account.profile.seeds(stored), fromBase64(stored.admission.space));
+  // A proof goes only to the servers of its own space.
+  const askInTurn = async (group: StoredSpace[]) => {
+    const proofs = await Promise.all(group.map(proofOf));
+    for (const url of urlsOf(group[0])) {
+      const open = proofs.filter(({ space }) => !answers.has(space));
+      for (let i = 0; i < open.length; i += maxSpaces) await askServer(url, open.slice(i, i + maxSpaces), answers);
+    }
+  };
+  const groups = new Map<string, StoredSpace[]>();
+  for (const stored of spaces) {
+    const key = urlsOf(stored).join();
+    groups.set(key, [...(groups.get(key) ?? []), stored]);
+  }
+  await Promise.all([...groups.values()].map(askInTurn));
+  return answers;
+}
+
+async function askServer(url: string, members: Member[], answers: Map<string, Activity>): Promise<void> {
+  type Reply = { spaces?: (Partial<Counts> & { refused?: string })[] };
+  const reply = await post<Reply>(url, "/activity", { members }, AbortSignal.timeout(timeoutMs)).catch(() => undefined); // released servers lack the route
+  members.forEach(({ space }, i) => {
+    const { operations, changes = 0, refused } = reply?.body.spaces?.[i] ?? {};
+    if (typeof operations === "number" && typeof changes === "number") answers.set(space, { at: Date.now(), counts: { operations, changes } });
+    else if (refused) answers.set(space, { at: Date.now() });
+  });
+}
+
+/**
+ * Returns how many of the others' changes a closed space's node lacks, at most. Each difference alone can be too large: that of
+ * operations by the checkpoints since, and that of changes by those that arrived after the open tab last asked.
+ */
+export function newChanges({ operations = 0, seenChanges = 0 }: Notes, counts: Counts): number {
+  return Math.max(0, Math.min(counts.changes - seenChanges, counts.operations - operations));
+}
+
+/** Returns `seenChanges` for a node that has some number of operations after the server has counted. */
+export function seenChanges({ seenChanges = 0 }: Notes, operations: number, counts: Counts): number {
+  const behind = counts.operations - operations;
+  return behind <= 0 ? counts.changes : Math.max(seenChanges, counts.changes - behind);
+}

@@ -34,12 +34,16 @@ func BenchmarkFirstPaint(b *testing.B) {
 }
 
 // startServer serves the page and a new space until the test ends.
-func startServer(t testing.TB) *live.Server {
+func startServer(t testing.TB, changes ...func(*live.Options)) *live.Server {
 	prepare(t)
-	s, err := live.Start(live.Options{
+	o := live.Options{
 		NodeOptions: live.NodeOptions{Data: t.TempDir(), Log: func(line string) { t.Log(line) }},
 		Listen:      "127.0.0.1:0", Assets: filepath.Join(root, "bin", "web"),
-	})
+	}
+	for _, change := range changes {
+		change(&o)
+	}
+	s, err := live.Start(o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,21 +51,31 @@ func startServer(t testing.TB) *live.Server {
 	return s
 }
 
+// writerSeed is that of the identity that fills a space.
+var writerSeed = bytes.Repeat([]byte{1}, ed25519.SeedSize)
+
 // fillSpace writes messages to a new channel from a native node, and returns the text of the last and the node's admission.
+// It founds a sealed space.
 func fillSpace(b testing.TB, s *live.Server, messages int) (newest string, _ setup.Admission) {
 	check := func(err error) {
 		if b.Helper(); err != nil {
 			b.Fatal(err)
 		}
 	}
-	ctx, seed := b.Context(), bytes.Repeat([]byte{1}, ed25519.SeedSize)
-	identity := op.KeyOf(ed25519.NewKeyFromSeed(seed))
-	joined, err := native.Join(ctx, s.URL, s.AdminToken, identity, bytes.Repeat([]byte{2}, ed25519.SeedSize))
+	ctx, key, addressSeed := b.Context(), ed25519.NewKeyFromSeed(writerSeed), bytes.Repeat([]byte{2}, ed25519.SeedSize)
+	identity := op.KeyOf(key)
+	var joined *setup.Setup
+	var err error
+	if s.Sealed {
+		joined, err = native.Found(ctx, s.URL, s.AdminToken, key, addressSeed)
+	} else {
+		joined, err = native.Join(ctx, s.URL, s.AdminToken, identity, addressSeed)
+	}
 	check(err)
 	n, err := native.Open(native.Options{Setup: joined, Store: filepath.Join(b.TempDir(), "writer.db"), Server: s.URL, Loopback: true})
 	check(err)
 	defer n.Close()
-	check(n.SignIn(ctx, seed))
+	check(n.SignIn(ctx, writerSeed))
 	check(n.AwaitRole(ctx, identity))
 	w, err := n.Write(ctx, "create_channel", native.Fields{"name": "general"})
 	check(err)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -88,13 +89,16 @@ func runConsoleBlocks(t *testing.T, p *page, dir, binary string) {
 			}
 			return string(b)
 		}
-		if exit, output := result(".exit"), result(".out"); exit != strconv.Itoa(c.exit) {
+		if exit, output := result(".exit"), busyWarning.ReplaceAllString(result(".out"), ""); exit != strconv.Itoa(c.exit) {
 			t.Errorf("%s: %s\nexited with %s, want %d:\n%s", p.at(c.line), c.text, exit, c.exit, output)
 		} else if !c.shows(output) {
 			t.Errorf("%s: %s\nprinted:\n%s\nbut the page shows:\n%s", p.at(c.line), c.text, output, strings.Join(c.output, "\n"))
 		}
 	}
 }
+
+// busyWarning depends on what else the machine does, so no page shows it.
+var busyWarning = regexp.MustCompile(`(?m)^lgos-sim: warning: the machine is busy.*\n(  .*\n)?`)
 
 // copyCheckout copies the working tree into a new git repository. Its path is the same in every run, because without
 // -trimpath Go's build cache is keyed by folder.

@@ -28,6 +28,10 @@ func (q *Quorums) noteProgress(r *round, now time.Duration) {
 	if now >= r.batch[0].savedAt+timing.Retry {
 		q.host.Leaf.NoteUnstored()
 	}
+	isCrossing := func(v vote) bool { return v.number != 0 && v.repeats == 0 && v.request.IsCarried() }
+	if slices.ContainsFunc(r.votes, isCrossing) { // a large round outlasts its reservation, and the next would then wait behind files
+		q.host.Uplink.Reserve(now)
+	}
 	if r.lastAnswerAt() != now {
 		return
 	}
@@ -57,7 +61,11 @@ func (q *Quorums) leadOf(s *space, quorum []step.Addr) step.Addr {
 // was not sent, if there are any.
 func (q *Quorums) defers(r *round, beacon step.Addr, quorum []step.Addr, now time.Duration) bool {
 	i := slices.IndexFunc(r.votes, func(v vote) bool { return v.answered && len(v.named) == len(r.set) })
-	if i < 0 {
+	isUnsent := func(other *round) bool {
+		wasAsked := func(v vote) bool { return v.conn != 0 }
+		return other.space == r.space && other.topic == wire.TopicOps && !slices.ContainsFunc(other.votes, wasAsked)
+	}
+	if i < 0 || slices.ContainsFunc(q.rounds, isUnsent) { // first copies go first, since every other host waits for those
 		return true
 	}
 	ahead := quorum[max(slices.Index(quorum, beacon)-1, 0)]

@@ -12,7 +12,7 @@ import (
 )
 
 // leafRoundBytes bounds the batches of a leaf. Its window must allow a second one, or the uplink would idle until each answer.
-const leafRoundBytes = 12 << 10
+const leafRoundBytes = 15 << 10
 
 // enqueue queues an own operation for its space's beacons, and reports whether the space has any.
 func (q *Quorums) enqueue(p *pendingWrite) bool {

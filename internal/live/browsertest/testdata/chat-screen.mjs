@@ -201,7 +201,9 @@ async function guest(ann, bob) {
   await makeGuest(ann, 'Bob');
   await bob.page.getByText('As a guest you can read this channel').waitFor();
   await message(bob, 'The last one').hover();
-  assert.equal(await bob.role('group', 'Actions').count(), 0);
+  const actions = message(bob, 'The last one').getByRole('group', {name: 'Actions'});
+  await actions.waitFor();
+  assert.deepEqual(await actions.getByRole('button').evaluateAll(all => all.map(({title}) => title)), ['Copy link']);
   assert.equal(await bob.role('button', 'Summarize').count(), 0);
 }
 

@@ -5,7 +5,7 @@ import {readFileSync} from 'node:fs';
 import {assertAccessible} from './accessible.mjs';
 import {allFinal, lgosSim, startLive, test, until} from './harness.mjs';
 import {addMember, createRoom, openRoom} from './rooms.mjs';
-import {attach, download, pinned, runSteps, visit, wide} from './team.mjs';
+import {attach, download, pinned, routeOf, runSteps, visit, wide} from './team.mjs';
 import {all, pressOnHover, User} from './user.mjs';
 import {listsOf, shows, typed, word, wordsFound, wordsIn, wordsOn, wordsUnder} from './words.mjs';
 
@@ -23,7 +23,6 @@ const undeletable = ['invitation', 'profile', 'roomsearch'];
 const unerasable = ['address', 'description', 'rule'];
 
 const notice = (user, text) => user.role('status', 'Deletion').filter({hasText: text}).waitFor();
-const route = user => user.page.evaluate(() => location.hash.slice(2));
 const message = (user, text) => user.page.locator('article.message').filter({hasText: text}).first();
 const pressFirst = (user, name) => user.page.getByRole('main').getByRole('button', {name: new RegExp(`^${name}`)}).first().click();
 
@@ -58,7 +57,7 @@ async function messages(ann, bob) {
   await ann.go('Chat');
   await ann.enter('New channel', 'hall');
   await ann.heading('No messages yet');
-  const hall = await route(ann);
+  const hall = await routeOf(ann);
   await visit(bob, hall);
   await attach(bob, [word('attachment'), Buffer.from('a file')]);
   await bob.say(word('message'));
@@ -67,7 +66,7 @@ async function messages(ann, bob) {
   await ann.press('Start the thread');
   await ann.heading(word('message'));
   await ann.enter('Reply', 'Is that a password?');
-  const thread = await route(ann);
+  const thread = await routeOf(ann);
   places.push(hall, thread);
   await act(bob, word('message'), 'Edit message');
   await bob.role('textbox', 'Edited message').fill(word('edit'));
@@ -128,7 +127,7 @@ async function messages(ann, bob) {
 
 async function rooms(ann, bob) {
   await createRoom(bob, word('roomtitle'), 'Private');
-  const room = await route(bob);
+  const room = await routeOf(bob);
   await addMember(bob, word('profile'));
   await bob.say(word('roommessage'));
   await openRoom(ann, word('roomtitle'));
@@ -201,7 +200,7 @@ async function passages(ann) {
   await assertAccessible(ann, 'deleted-text');
   await erase(ann, {button: 'Erase now: your deleted text', says: [/in one go/, /saved versions/], look: 'erase-text'});
   assert.equal((await ann.document()).trim(), 'This stays.');
-  places.push(await route(ann));
+  places.push(await routeOf(ann));
 }
 
 async function documents(ann, bob) {
@@ -209,7 +208,7 @@ async function documents(ann, bob) {
   await ann.enter('New document', word('document'));
   await until('the document is open', async () => await ann.role('textbox', 'Document title').inputValue() === word('document'));
   await create(ann, 'Document title', 'documentrenamed');
-  places.push(await route(ann));
+  places.push(await routeOf(ann));
   await ann.type(word('heading'));
   await ann.press('Heading 1');
   await ann.page.keyboard.press('Enter');
@@ -282,14 +281,14 @@ async function courses(ann, bob) {
   await bob.enter('New course', word('course'));
   await bob.enter('New module', word('module'));
   await create(bob, 'New lesson', 'lesson');
-  const course = await route(bob);
+  const course = await routeOf(bob);
   await bob.enter('Course title', word('courserenamed'));
   await bob.enter('Module title', word('modulerenamed'));
   await bob.page.getByRole('main').getByRole('link', {name: word('lesson')}).first().click();
   await bob.enter('Lesson title', word('lessonrenamed'));
   await bob.enter('New assignment', word('assignment'));
   await bob.enter('Question or task', word('question'));
-  places.push(course, await route(bob));
+  places.push(course, await routeOf(bob));
   await visit(ann, places.at(-1));
   await ann.role('textbox', 'Your answer').fill(word('answer'));
   await ann.press('Submit the answer');

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import {annAndBob, becomes, field, inspect, keepRecordings, makeGuest, markup} from './forms.mjs';
 import {test, until} from './harness.mjs';
+import {routeOf} from './team.mjs';
 import {pressAndFocus} from './user.mjs';
 
 const card = (user, title) => user.role('region', title);
@@ -51,12 +52,12 @@ async function dashboard(ann, bob) {
     ['Activity by project', '#launch', `chat/${ids.channel}`],
   ]) {
     await link(card(bob, title), name).click();
-    await becomes(`${name} is open`, () => new URL(bob.page.url()).hash, `#/${route}`);
+    await becomes(`${name} is open`, () => routeOf(bob), route);
     await bob.page.goBack();
   }
 
   await link(bob.role('list', 'Activity'), 'Morning call').click();
-  await becomes('the room of the call is open', () => new URL(bob.page.url()).hash, `#/messenger/${ids.room}`);
+  await becomes('the room of the call is open', () => routeOf(bob), `messenger/${ids.room}`);
   await bob.page.goBack();
 
   const mention = bob.role('list', 'Notifications').getByRole('listitem').filter({hasText: 'Mentions you'});

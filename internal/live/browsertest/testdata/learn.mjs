@@ -216,7 +216,7 @@ async function ownCourse(ann, bob) {
 async function guest(ann, bob) {
   await makeGuest(ann, 'Bob');
   await bob.role('region', 'Your progress').waitFor({state: 'detached'});
-  assert.equal(await bob.page.locator('.pane button').count(), 0);
+  assert.deepEqual(await bob.page.locator('.pane button').evaluateAll(all => all.map(({title}) => title)), ['Copy link']);
   await ann.go('Learn');
   await follow(ann, 'Cakes');
   await ann.press('Delete course');

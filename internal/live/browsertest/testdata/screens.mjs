@@ -4,7 +4,7 @@ import {setTimeout as sleep} from 'node:timers/promises';
 import {violations} from './accessible.mjs';
 import {startLive, test} from './harness.mjs';
 import {addMember, createRoom} from './rooms.mjs';
-import {attach, make, makeDocument, narrow, node, ownerAndMember, pinned, visit, wide} from './team.mjs';
+import {attach, make, makeDocument, narrow, node, ownerAndMember, pinned, routeOf, visit, wide} from './team.mjs';
 
 const {source: axeSource} = pinned('axe-core');
 
@@ -110,7 +110,7 @@ await test(async () => {
   await ann.role('button', 'Answer').waitFor();
   await check(ann, 'ringing');
   await ann.press('Answer');
-  await screen('room', (await bob.page.evaluate(() => location.hash)).slice(2), 'Shall we talk?', 'Files', 'Members');
+  await screen('room', await routeOf(bob), 'Shall we talk?', 'Files', 'Members');
   await bob.press('Leave');
   await screen('room-search', 'messenger/search', 'Search');
   await screen('devices', 'messenger/devices', 'Devices');

@@ -30,6 +30,9 @@ export const make = (user, request, fields, elements = {}) => user.page.evaluate
 
 export const visit = (user, route) => user.page.evaluate(route => { location.hash = `#/${route}`; }, route);
 
+/** Returns the part of the address after its space. */
+export const routeOf = user => user.page.evaluate(() => location.hash.split('/').slice(2).join('/'));
+
 export const node = (type, ...content) => ({type, content: content.map(part => typeof part === 'string' ? {type: 'text', text: part} : part)});
 
 export const makeDocument = (user, title, ...blocks) => make(user, 'create_document', {title, content: JSON.stringify(node('doc', ...blocks))});

@@ -58,7 +58,7 @@ await test(async () => {
   await cy.say(said.at(-1));
   const messages = await agree(users, user => user.messages(), said);
   const authors = await cy.page.evaluate(async () => {
-    const {lgos} = globalThis, channel = Uint8Array.fromHex(location.hash.split('/')[2] ?? '');
+    const {lgos} = globalThis, channel = Uint8Array.fromHex(location.hash.split('/')[3] ?? '');
     const {messages} = await lgos.read('view_chat', {channel});
     return messages.filter(m => m.author.toHex() === lgos.identity.toHex()).map(m => m.text);
   });

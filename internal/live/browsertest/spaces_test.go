@@ -1,0 +1,14 @@
+package browsertest
+
+import (
+	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/internal/slow"
+)
+
+// TestSpaces has a user found a second space on the same server, link to it from the first, see its news, drop it and get it back.
+// The browser must refuse to drop what only it has, and a member of only the first space must learn no title of the second.
+func TestSpaces(t *testing.T) {
+	slow.Skip(t)
+	run(t, "spaces.mjs")
+}

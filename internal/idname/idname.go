@@ -36,6 +36,7 @@ var schedulerJobs = []struct{ constant, name string }{
 	{"refreshEstimate", "refresh-storage-estimate"},
 	{"runModuleTimers", "module-timers"},
 	{"advanceVotes", "votes"},
+	{"beatBroadcast", "broadcast-heartbeat"},
 }
 
 // split returns the layer's letter and the rest of an id.

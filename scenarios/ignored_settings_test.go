@@ -154,12 +154,18 @@ func settingCases() map[string][]settingCase {
 			{want: isOverruled, values: "2 4"},
 			{want: isOverruled, values: "2 4", others: "strategy=gossipsub", against: "v0.2", keys: "node: {kernel: 4}"},
 		},
-		"mesh-low": {{want: takesEffect, values: "1 4", others: "strategy=gossipsub mesh=4"}},
+		"mesh-low": {
+			{want: takesEffect, values: "1 4", others: "strategy=gossipsub mesh=4"},
+			{want: isOverruled, values: "1 4"},
+		},
 		"mesh-high": {
 			{want: takesEffect, values: "2 5", others: "strategy=gossipsub mesh=2"},
 			{want: isUnused, values: "6 8", others: "strategy=gossipsub"},
 		},
-		"mesh-lazy": {{want: takesEffect, values: "1 3", others: "strategy=gossipsub mesh=2"}},
+		"mesh-lazy": {
+			{want: takesEffect, values: "1 3", others: "strategy=gossipsub mesh=2"},
+			{want: isOverruled, values: "1 3"},
+		},
 		"heartbeat": {
 			{want: takesEffect, values: "700ms 2s", others: "strategy=gossipsub"},
 			{want: isOverruled, values: "700ms 2s"},

@@ -80,7 +80,7 @@ func completeDescribe(cmd *cobra.Command, args []string, prefix string) ([]strin
 func completeScenario(suffix string, others ...string) cobra.CompletionFunc {
 	return func(_ *cobra.Command, _ []string, prefix string) (found []string, directive cobra.ShellCompDirective) {
 		found = slices.Clone(others)
-		for _, s := range scenarios.All() {
+		for _, s := range inRunOrder(scenarios.Summaries()) {
 			if strings.HasPrefix(s.Name, prefix) {
 				found = append(found, cobra.CompletionWithDesc(s.Name+suffix, headline(s.About)))
 			}

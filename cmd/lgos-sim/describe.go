@@ -82,10 +82,7 @@ func nothingToDescribe(name string) error {
 	if err := unknownPropertyOfChecker(name); err != nil {
 		return err
 	}
-	var names []string
-	for _, s := range scenarios.All() {
-		names = append(names, s.Name)
-	}
+	names := scenarios.Names()
 	hint := cmp.Or(suggest.Hint(name, slices.Concat(names, reference.All().Names(), checkNames())), propertyHint(name, reference.Properties()))
 	return fmt.Errorf("there is no scenario and no file %q, nor anything else of that name%s; lgos-sim list shows the names", name, hint)
 }
@@ -107,6 +104,9 @@ func describeScenario(cmd *cobra.Command, name string) error {
 	}
 	if _, err := p.Write(text); err != nil {
 		return err
+	}
+	if file := scenarios.FileOf(name); file != "" {
+		fmt.Fprintf(cmd.ErrOrStderr(), "note    its file, with comments, is %s in the source of lgos-sim\n", file)
 	}
 	for _, e := range reference.All().Named(name) {
 		fmt.Fprintf(cmd.ErrOrStderr(), "note    this is the scenario; for the %s: lgos-sim describe %[1]s %s\n", e.Topic, e.Name)

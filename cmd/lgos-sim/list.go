@@ -43,13 +43,13 @@ heading or description contains all of them, ignoring case.`,
 				return fmt.Errorf("no scenario matches %q; lgos-sim list shows them all", strings.Join(words, " "))
 			}
 			if onlyRunnable {
-				found = runnable(cmd.ErrOrStderr(), found)
+				found = withoutRuledOut(cmd.ErrOrStderr(), found, func(s scenarios.Summary) string { return s.Name })
 			}
 			if !names {
 				p.byTopic(found)
 				return nil
 			}
-			for _, s := range found {
+			for _, s := range inRunOrder(found) {
 				fmt.Fprintln(p, s.Name)
 			}
 			return nil
@@ -61,36 +61,35 @@ heading or description contains all of them, ignoring case.`,
 	return cmd
 }
 
-// matchScenarios returns the scenarios whose name, topic or description contains every word, in the order of scenarios.All.
-func matchScenarios(words []string) []scenarios.Scenario {
-	topicOf := map[string]string{}
-	for title, listed := range scenarios.Topics() {
-		for _, s := range listed {
-			topicOf[s.Name] = title
-		}
-	}
-	return slices.DeleteFunc(scenarios.All(), func(s scenarios.Scenario) bool {
-		return !containsAll(s.Name+"\n"+topicOf[s.Name]+"\n"+s.About, words)
+// matchScenarios returns the scenarios whose name, topic or description contains every word, in the order of their topics.
+func matchScenarios(words []string) []scenarios.Summary {
+	return slices.DeleteFunc(scenarios.Summaries(), func(s scenarios.Summary) bool {
+		return !containsAll(s.Name+"\n"+s.Topic+"\n"+s.About, words)
 	})
 }
 
+// inRunOrder sorts scenarios as scenarios.All does.
+func inRunOrder(found []scenarios.Summary) []scenarios.Summary {
+	position := map[string]int{}
+	for i, name := range scenarios.Names() {
+		position[name] = i
+	}
+	return slices.SortedFunc(slices.Values(found), func(a, b scenarios.Summary) int { return position[a.Name] - position[b.Name] })
+}
+
 // byTopic prints scenarios under the headings of their topics.
-func (p *printer) byTopic(found []scenarios.Scenario) {
-	gap := ""
-	for title, listed := range scenarios.Topics() {
-		heading := gap + title + "\n"
-		for _, s := range listed {
-			if !slices.ContainsFunc(found, func(f scenarios.Scenario) bool { return f.Name == s.Name }) {
-				continue
-			}
-			fmt.Fprint(p, heading)
-			heading, gap = "", "\n"
-			about := s.About
-			if !p.verbose {
-				about = headline(about)
-			}
-			p.row(fmt.Sprintf("  %-18s  ", s.Name), about)
+func (p *printer) byTopic(found []scenarios.Summary) {
+	gap, topic := "", ""
+	for _, s := range found {
+		if s.Topic != topic {
+			fmt.Fprint(p, gap+s.Topic+"\n")
+			gap, topic = "\n", s.Topic
 		}
+		about := s.About
+		if !p.verbose {
+			about = headline(about)
+		}
+		p.row(fmt.Sprintf("  %-18s  ", s.Name), about)
 	}
 }
 

@@ -77,10 +77,7 @@ func findScenario(name string) (scenarios.Scenario, error) {
 	}
 	b, err := readFile(name)
 	if os.IsNotExist(err) {
-		var names []string
-		for _, s := range scenarios.All() {
-			names = append(names, s.Name)
-		}
+		names := scenarios.Names()
 		return scenarios.Scenario{}, fmt.Errorf("there is no scenario and no file %q%s; lgos-sim list shows the scenarios", name, suggest.Hint(name, names))
 	}
 	if err != nil {

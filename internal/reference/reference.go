@@ -70,6 +70,7 @@ const (
 	Size         = "size"
 	Rate         = "rate"
 	Percent      = "percentage"
+	NodeRelease  = "integer or newest"
 	NumberOrTime = "number or time"
 	Boolean      = "true or false"
 	Hosts        = "host numbers"

@@ -155,6 +155,8 @@ func valueSchema(f Field) object {
 		return object{"type": []string{"number", "string"}, "pattern": `^[0-9.,]+(e[-+]?[0-9]+)? ?[a-zA-Z/]*$`}
 	case Percent:
 		return object{"type": []string{"integer", "string"}, "pattern": `^[0-9]+ ?%$`}
+	case NodeRelease:
+		return object{"type": []string{"integer", "string"}, "pattern": `^newest$`}
 	case Boolean:
 		return object{"type": "boolean"}
 	case Hosts:

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"github.com/goccy/go-yaml/ast"
@@ -159,7 +160,7 @@ func Match(name string, choices []string) string {
 type Field struct {
 	Key     string
 	Value   reflect.Value
-	Unit    string // tag unit: what a number counts, which is Bytes, BitsPerSecond, Percent or nothing
+	Unit    string // tag unit: what a number counts, which is Bytes, BitsPerSecond, Percent, NodeRelease or nothing
 	TimeKey string // tag time: the key that receives this one's value if that is a time
 
 	short bool   // tag short: a single value in place of the struct stands for this key
@@ -177,18 +178,42 @@ func ShortKey(v reflect.Value) string {
 }
 
 // Fields returns the keys of a struct in order, including those of inline structs.
-func Fields(v reflect.Value) (fields []Field) {
-	for i := range v.NumField() {
-		f := v.Type().Field(i)
+func Fields(v reflect.Value) []Field {
+	layout, isKnown := layouts.Load(v.Type())
+	if !isKnown {
+		layout, _ = layouts.LoadOrStore(v.Type(), layoutOf(v.Type(), nil))
+	}
+	declared := layout.([]declaredField)
+	fields := make([]Field, len(declared))
+	for i, f := range declared {
+		fields[i] = f.Field
+		fields[i].Value = v.FieldByIndex(f.index)
+	}
+	return fields
+}
+
+// layouts holds the result of layoutOf for each type. Reading the tags again for each value took half the time of decoding.
+var layouts sync.Map
+
+// declaredField is a Field without its value, and the place of that value in the struct.
+type declaredField struct {
+	Field
+	index []int
+}
+
+func layoutOf(t reflect.Type, outer []int) (fields []declaredField) {
+	for i := range t.NumField() {
+		f, index := t.Field(i), slices.Concat(outer, []int{i})
 		key, options, _ := strings.Cut(f.Tag.Get("yaml"), ",")
 		switch {
 		case key == "-" || !f.IsExported():
 		case strings.Contains(options, "inline") && f.Type.Kind() == reflect.Struct:
-			fields = append(fields, Fields(v.Field(i))...)
+			fields = append(fields, layoutOf(f.Type, index)...)
 		case key == "":
-			fields = append(fields, Field{Key: strings.ToLower(f.Name), Value: v.Field(i)})
+			fields = append(fields, declaredField{Field{Key: strings.ToLower(f.Name)}, index})
 		default:
-			fields = append(fields, Field{key, v.Field(i), f.Tag.Get("unit"), f.Tag.Get("time"), f.Tag.Get("short") != "", f.Tag.Get("names")})
+			tagged := Field{Key: key, Unit: f.Tag.Get("unit"), TimeKey: f.Tag.Get("time"), short: f.Tag.Get("short") != "", names: f.Tag.Get("names")}
+			fields = append(fields, declaredField{tagged, index})
 		}
 	}
 	return fields

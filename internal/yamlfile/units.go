@@ -6,6 +6,7 @@ import (
 	"github.com/goccy/go-yaml/ast"
 
 	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // The values of the tag unit. Such a field has a plain numeric type, and a file may write its value with a unit.
@@ -13,7 +14,11 @@ const (
 	Bytes         = "bytes"
 	BitsPerSecond = "bit/s"
 	Percent       = "percent"
+	NodeRelease   = "release"
 )
+
+// Newest is the word that stands for the number of this build's node release.
+const Newest = "newest"
 
 // field decodes the value of a struct's key.
 func (d decoder) field(n ast.Node, f Field, path string) {
@@ -38,6 +43,8 @@ func (d decoder) field(n ast.Node, f Field, path string) {
 	case hasUnit && f.Unit == Percent:
 		number, _ := quantity.CutPercent(text)
 		d.integer(n, number, f.Value, path)
+	case f.Unit == NodeRelease && fold(text) == Newest:
+		d.integer(n, strconv.Itoa(wire.Newest), f.Value, path)
 	default:
 		d.value(n, f.Value, path)
 	}

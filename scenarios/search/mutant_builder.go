@@ -15,7 +15,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/catalog"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // mutantBuilder builds and runs binaries in a temporary directory.
@@ -54,12 +54,8 @@ func newMutantBuilder(ctx context.Context) (*mutantBuilder, error) {
 
 // suiting returns a builder whose binaries can run the scenarios of the given mutants.
 func (w *mutantBuilder) suiting(list ...Mutant) *mutantBuilder {
-	needsModel := map[string]bool{}
-	for _, e := range catalog.All() {
-		needsModel[e.Scenario.Name] = e.Model
-	}
 	suited := *w
-	suited.cgo = slices.ContainsFunc(list, func(m Mutant) bool { return needsModel[m.Scenario] })
+	suited.cgo = slices.ContainsFunc(list, func(m Mutant) bool { return scenarios.NeedsModel(m.Scenario) })
 	return &suited
 }
 

@@ -1,7 +1,6 @@
 package catalog
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -66,31 +65,30 @@ func byzantineShare(name, role string, share float64, s byzantine.Spec) Group {
 	return Group{Name: name, Share: share, Role: role, Device: "laptop", Liar: &Liar{Spec: s}}
 }
 
-// byzantineCount returns a group "liars" with a fixed number of Byzantine nodes, which replicate every space.
-func byzantineCount(role string, count int, s byzantine.Spec) Group {
-	return Group{Name: "liars", Count: count, Role: role, All: true, Liar: &Liar{Spec: s}}
-}
-
-func withGroups(s Scenario, groups ...Group) Scenario {
-	s.Groups = append(s.Groups, groups...)
-	return s
-}
-
-// withCompute adds a compute workload and removes the waiver of the compute checker.
-func withCompute(s Scenario, tasks int, requesters string, workers ...string) Scenario {
-	s.Work = append(s.Work, Work{Spec: &workload.Compute{Lenders: workers, Givers: []string{requesters}, Tasks: tasks}})
-	s.Waive = nil
-	return s
-}
-
-func homeSpaces(n int) (names []string) {
-	for i := range n {
-		names = append(names, fmt.Sprintf("home-%d", i+1))
-	}
-	return names
-}
-
 // between returns the time span of a fault.
 func between(begin, end time.Duration) fault.When { return fault.When{Begin: begin, End: end} }
 
 func restart(least, most time.Duration) fault.Restart { return fault.Restart{Least: least, Most: most} }
+
+func sevenApps() []string {
+	return []string{"chat", "hub", "editor", "messenger", "goals", "learn", "subscription"}
+}
+
+// powerOff cuts the power of some groups from begin to end.
+func powerOff(begin, end time.Duration, groups ...string) Fault {
+	return Fault{Spec: &fault.PowerLossSpec{Who: fault.Who{Groups: groups}, When: between(begin, end), Restart: restart(end-begin, 0)}}
+}
+
+type publication = spec.Publication
+
+// restarts reloads the tab of each host of some groups, or of all hosts, a number of times.
+func restarts(from, to time.Duration, times int, groups ...string) Fault {
+	return Fault{Spec: &fault.TabCrashSpec{Who: everyoneOr(groups), When: between(from, to), Times: times, Restart: restart(200*time.Millisecond, time.Second)}}
+}
+
+func everyoneOr(groups []string) fault.Who {
+	if len(groups) == 0 {
+		return fault.Who{Share: 1}
+	}
+	return fault.Who{Groups: groups}
+}

@@ -19,35 +19,6 @@ const firstRelease = released.V01
 // thisBuild names the newest node release, where a scenario takes the name of a build.
 var thisBuild = strconv.Itoa(wire.Newest)
 
-// oldRelease runs the real code of the released node beside this build's, with clients and workers on both sides.
-// It covers VER-4, I26.
-func oldRelease() Scenario {
-	s := shortBase("old-release", "Half of the hosts run the real released node. Users on both sides chat, type, change roles and compute, through a partition and crashes.")
-	s.Nodes, s.Waive = 16, nil
-	s.Groups = []Group{
-		{Name: "owners", Count: 1, Role: "owner"},
-		{Name: "people", Role: "member", Device: "laptop"},
-		{Name: "guests", Count: 2, Role: "guest"},
-		{Name: "old-owners", Count: 1, Build: firstRelease, Role: "owner"},
-		{Name: "old", Count: 5, Build: firstRelease, Role: "member", Device: "laptop"},
-		{Name: "old-guests", Count: 2, Build: firstRelease, Role: "guest"},
-	}
-	owners, members := []string{"owners", "old-owners"}, []string{"people", "old"}
-	s.Work = []Work{
-		{Spec: &workload.Chat{Groups: []string{"owners", "old-owners", "people", "old"}, Authors: 12, Operations: 40, Channels: 2}},
-		{Spec: &workload.Typing{Groups: members, Authors: 6, Edits: 40}},
-		{Spec: &workload.Roles{By: owners, Of: []string{"guests", "old-guests"}, Changes: 8, Revoke: 0.4}},
-		{Spec: &workload.Compute{Lenders: members, Givers: members, Tasks: 6}},
-	}
-	again := restart(500*time.Millisecond, 2*time.Second)
-	s.Faults = []Fault{
-		{Spec: &fault.PartitionSpec{Who: fault.Who{Share: 0.4}, When: between(5*time.Second, 10*time.Second)}},
-		{Spec: &fault.TabCrashSpec{Who: fault.Who{Share: 0.25}, When: between(4*time.Second, 14*time.Second), Restart: again}},
-		{Spec: &fault.PowerLossSpec{Who: fault.Who{Share: 0.25}, When: between(10*time.Second, 14*time.Second), Restart: again}},
-	}
-	return s
-}
-
 // allReleases has a host for each release that takes part in a rollout of this build. For each node release, another host stays with
 // the last release that has it. So that all fit into 11 nodes, none stays with the first release, which oldRelease covers.
 // It covers VER-4.

@@ -160,7 +160,10 @@ func quantityOf(f yamlfile.Field) string {
 	if f.TimeKey != "" {
 		return reference.NumberOrTime
 	}
-	return map[string]string{yamlfile.Bytes: reference.Size, yamlfile.BitsPerSecond: reference.Rate, yamlfile.Percent: reference.Percent}[f.Unit]
+	return map[string]string{
+		yamlfile.Bytes: reference.Size, yamlfile.BitsPerSecond: reference.Rate,
+		yamlfile.Percent: reference.Percent, yamlfile.NodeRelease: reference.NodeRelease,
+	}[f.Unit]
 }
 
 // structFields returns the declarations of the fields that the decoder reads, in the decoder's order.

@@ -9,7 +9,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/catalog"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // validator returns a function that validates YAML against the schema, with a standard validator.
@@ -41,19 +41,21 @@ func validator(t *testing.T) func(text []byte) error {
 
 func TestSchemaAcceptsScenarios(t *testing.T) {
 	validate := validator(t)
-	for _, e := range catalog.All() {
-		text, err := e.Scenario.YAML()
+	for _, s := range scenarios.All() {
+		text, err := s.YAML()
 		if err == nil {
 			err = validate(text)
 		}
 		if err != nil {
-			t.Errorf("%s: %v", e.Scenario.Name, err)
+			t.Errorf("%s: %v", s.Name, err)
 		}
 	}
 	files, err := filepath.Glob(filepath.Join(root, "scenarios", "examples", "*.yaml"))
 	if len(files) == 0 {
 		t.Fatalf("found no examples: %v", err)
 	}
+	builtin, _ := filepath.Glob(filepath.Join(root, "scenarios", "builtin", "*", "*.yaml"))
+	files = append(files, builtin...)
 	for _, file := range append(files, filepath.Join(root, "cmd", "lgos-sim", "starter.yaml")) {
 		text, err := os.ReadFile(file)
 		if err == nil {
@@ -73,6 +75,7 @@ func TestSchemaRejectsMistakes(t *testing.T) {
 		"node: {shelf: 16 kB}":                             "node: {shelf: much}",
 		"network: {jitter: 10ms}":                          "network: {loss: 10ms}",
 		"x-base: {count: 1}":                               "base: {count: 1}",
+		"node: {kernel: newest}":                           "node: {kernel: latest}",
 		"nodes: 20":                                        "nodes: many",
 		"network: {loss: 5%}":                              "network: {loss: some}",
 		"network: {nat: {symmetric: 0.1}}":                 "network: {nat: {symetric: 0.1}}",

@@ -7,12 +7,45 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/lifegraph-os/lgos-sim/internal/released"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
+	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // maxLater limits the builds that a group lists for its later boots.
 const maxLater = 16
+
+// newestRelease is the word by which a file names the build of the newest release, such as v0.6.
+const newestRelease = "newest-release"
+
+// resolveNewest replaces the words for the newest builds, so that a plan means the same in later releases.
+func resolveNewest(s *Scenario) {
+	resolve := func(build *string) {
+		switch *build {
+		case yamlfile.Newest:
+			*build = strconv.Itoa(wire.Newest)
+		case newestRelease:
+			*build = released.Newest().Name
+		}
+	}
+	for i := range s.Groups {
+		g := &s.Groups[i]
+		resolve(&g.Build)
+		for k := range g.Later {
+			resolve(&g.Later[k])
+		}
+	}
+	if s.Rollout == nil {
+		return
+	}
+	for i := range s.Rollout.Publish {
+		p := &s.Rollout.Publish[i]
+		resolve(&p.Release)
+		resolve(&p.Rollback)
+		resolve(&p.Withdraw)
+	}
+}
 
 // Builds returns the names of the node builds that a group's hosts run, by boot. The last one stays.
 func Builds(s *Scenario, g Group) []string {

@@ -35,7 +35,7 @@ type Publication struct {
 	Rollback  string        `yaml:"rollback,omitempty"`               // ends the rollout, and returns every host to this release number or build
 	Withdraw  string        `yaml:"withdraw,omitempty"`               // no host may start this release number or build again
 	RotateKey bool          `yaml:"rotate_key,omitempty"`             // replaces the developer's signing key
-	Minimum   uint8         `yaml:"minimum,omitempty"`                // the oldest supported release, once the grace period has passed
+	Minimum   uint8         `yaml:"minimum,omitempty" unit:"release"` // the oldest supported release, once the grace period has passed
 	Grace     time.Duration `yaml:"grace,omitempty"`                  // with minimum: length of the grace period
 
 	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0

@@ -30,8 +30,8 @@ func ScriptEnv(s *Scenario) *script.Env {
 // HasFaults reports whether a scenario injects any fault, under faults or as a step.
 func HasFaults(s *Scenario) bool { return len(s.Faults)+len(script.FaultKinds(s.Steps)) > 0 }
 
-// readScript gives the steps and assertions of a file their lines and default times, and validates them.
-func readScript(s *Scenario, doc *yamlfile.Document) error {
+// placeScript gives the steps and assertions of a file their lines and default times.
+func placeScript(s *Scenario, doc *yamlfile.Document) {
 	next := script.FirstStepAt
 	for i := range s.Steps {
 		step, path := &s.Steps[i], itemPath("steps", i)
@@ -43,6 +43,10 @@ func readScript(s *Scenario, doc *yamlfile.Document) error {
 	for i := range s.Assert {
 		s.Assert[i].Line = doc.Line(itemPath("assert", i))
 	}
+}
+
+// checkScript validates the steps and assertions of a file.
+func checkScript(s *Scenario) error {
 	var added []string
 	for _, c := range ExtensionsOf(s).Checkers {
 		added = append(added, c.Name)

@@ -34,15 +34,10 @@ func Read(file string, b []byte, x Extensions, dryRun func(Scenario) error) (Sce
 	if !ok {
 		return s, doc.Err()
 	}
-	normalize(&s)
-	readZeros(&s, doc)
-	if !doc.Has("seed") {
-		s.Seed = seedInComment(b)
-	}
-	fillDefaults(&s, doc)
+	complete(&s, doc, b)
 	warnOfIgnored(&s, doc)
 	warnOfDeadNetwork(&s, doc)
-	err := errors.Join(Validate(&s), checkNamesAreOneLine(&s), checkGroupNames(&s), readScript(&s, doc))
+	err := errors.Join(Validate(&s), checkNamesAreOneLine(&s), checkGroupNames(&s), checkScript(&s))
 	if len(s.Work)+len(s.Steps) == 0 {
 		err = errors.Join(err, errors.New("work: the scenario needs at least one workload, or steps"))
 	}
@@ -52,6 +47,18 @@ func Read(file string, b []byte, x Extensions, dryRun func(Scenario) error) (Sce
 	doc.Add(err)
 	s.source = doc
 	return s, doc.Err()
+}
+
+// complete fills in what a decoded file leaves out, or says in other words.
+func complete(s *Scenario, doc *yamlfile.Document, text []byte) {
+	normalize(s)
+	resolveNewest(s)
+	readZeros(s, doc)
+	if !doc.Has("seed") {
+		s.Seed = seedInComment(text)
+	}
+	fillDefaults(s, doc)
+	placeScript(s, doc)
 }
 
 // Source returns the document that a scenario was read from, or nil.

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/catalog"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -13,7 +12,8 @@ import (
 // defaultBenchmarks returns the scenarios whose costs are compared unless the user names some. The earlier build reads them
 // as YAML, so they use no new key. Each takes a fraction of a second, and lists only metrics that vary little with the seed.
 func defaultBenchmarks() (list []benchmark) {
-	for _, s := range catalog.Budgeted() {
+	for _, name := range []string{"calm-gossip", "calm-checkpoints", "calm-tasks"} {
+		s, _ := scenarios.Find(name)
 		list = append(list, builtInBenchmark(s, budgetedMetrics(s)...))
 	}
 	return append(list,

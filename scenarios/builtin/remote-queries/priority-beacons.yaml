@@ -1,0 +1,30 @@
+# It covers REP-1, REP-4.
+about: >-
+  Two beacons keep only a priority subgraph, and all full replicas fail. These two then restart. Visitors must still be able to query the
+  subgraph, and be told that it may be stale.
+nodes: 60
+duration: 1m
+sample: 5s
+network: {jitter: 0.2, loss: 0.005}
+spaces: [project, lobby]
+groups:
+  - {name: owners, count: 2, all: true, role: owner}
+  - {name: people, spaces: [project], role: member}
+  - {name: first, count: 1, kernel: newest, all: true, beacon: true}
+  - {name: others, count: 2, kernel: newest, all: true, beacon: true}
+  - {name: keepers, count: 2, spaces: [project], beacon: true, keeper: true}
+  - {name: visitors, count: 5, spaces: [lobby], role: guest}
+work:
+  - {kind: chat, authors: 10, operations: 40}
+  - {kind: graph, groups: [people], until: 10s}
+  - {kind: quorum, groups: [people], authors: 10, operations: 100, reads: 0.3, end: 15s}
+  - {kind: across, groups: [visitors], priority: true}
+faults:
+  - {kind: power-loss, groups: [first], begin: 2s, restart: {least: 58s}}
+  - {kind: power-loss, groups: [owners, people, others], begin: 20s, restart: {least: 40s}}
+  - {kind: power-loss, groups: [keepers, visitors], begin: 21s, end: 22s}
+node: {shelf: 1048576}
+waive:
+  - {checker: compute, why: the scenario submits no compute tasks}
+placements:
+  - {space: project, on: [first, others], priority: [note, refers_to, Message]}

@@ -124,10 +124,10 @@ twice: build ## one scenario in two processes: the same digest (NAME=partition-h
 soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000, every mutant
 	go test -v -timeout 2h ./scenarios/determinism -args -nodes $(NODES)
 	scripts/each.sh run 60 --seeds $(SEEDS) --out results/runs/each
-	go test -timeout 2h ./scenarios -run 'TestPortable$$'
+	go test -timeout 2h ./scenarios/tests -run 'TestPortable$$'
 	go test -v -timeout 2h ./checkers/internal/model -run 'TestAgreement$$' -args -histories $(HISTORIES)
 	go test -v -timeout 2h ./checkers/internal/model -run 'TestSmallHistories$$' -args -steps 5
-	LGOS_DRAWS=$(DRAWS) go test ./scenarios -run TestDraw -count=1 -timeout 2h
+	LGOS_DRAWS=$(DRAWS) go test ./scenarios/tests -run TestDraw -count=1 -timeout 2h
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)
 	scripts/mutants.sh 0/1
 

@@ -15,13 +15,6 @@ func builtin(name string) Scenario {
 	return s
 }
 
-// onBeacons returns a scenario without faults whose space is placed on three beacons.
-func onBeacons(name string) Scenario {
-	s := builtin("all-beacons-down")
-	s.Name, s.Faults = name, nil
-	return s
-}
-
 func beacons(name string, count int) Group {
 	return Group{Name: name, Count: count, Kernel: 3, Beacon: true, All: true}
 }

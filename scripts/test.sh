@@ -100,7 +100,7 @@ stage_unit() {
   fi
   local packages
   # The slowest packages start first, so that none runs alone at the end.
-  packages=$(go list ./scenarios ./cmd/lgos-sim ./sim/runner ./internal/live/browsertest ./scenarios/search ./scenarios/search/fleet \
+  packages=$(go list ./scenarios/tests ./scenarios ./cmd/lgos-sim ./sim/runner ./internal/live/browsertest ./scenarios/search ./scenarios/search/fleet \
     ./scenarios/view ./... | grep -vE '/(scenarios/determinism|internal/doctest|internal/release(/.*)?)$') || return
   if [ "$mode" = all ]; then
     packages=$(grep -vxFf <(echo none; passed_packages) <<<"$packages") || return 0

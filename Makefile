@@ -11,7 +11,7 @@ SYSTEMS = linux-arm64 darwin-arm64 windows-amd64
 DATA  = $(or $(LGOS_DATA),../shared/data)
 
 # Without paths in the compiled packages, every checkout and every copy that a test builds share Go's build cache. Without
-# debug information, they compile and link faster. Commands that compile the node repeat these flags; see internal/gobuild.
+# debug information, they compile and link faster. Commands that compile the node repeat these flags; see internal/source/gobuild.
 FAST_FLAGS = -trimpath -gcflags=all=-dwarf=false
 export GOFLAGS := $(filter-out $(FAST_FLAGS),$(shell go env GOFLAGS)) $(FAST_FLAGS)
 
@@ -55,7 +55,7 @@ test: ## what CI runs, the same on every commit, in about 21 minutes on 2 slow c
 test-all: ## make test with the slow tests, every digest, every build, every mutant and the race detector (RESUME=1 continues)
 	@scripts/test.sh all
 
-# internal/transcript tests that no package is missing here, and lists those that are left alone.
+# internal/testkit/transcript tests that no package is missing here, and lists those that are left alone.
 transcripts: ## after a change of the node: rewrite the tests' transcripts and the generated reference pages
 	go test -vet=off -run '^Test(Stories|Broadcast|Transcripts)$$' ./node ./node/compute ./node/gossip ./node/journal ./node/rights ./sim ./scenarios/explain -rewrite
 	go test -vet=off -run 'PropertyTables|FeatureTable' ./checkers ./checkers/internal/apps/all -update-docs

@@ -13,7 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/reference/checkers.md and internal/reference")
+var updateDocs = flag.Bool("update-docs", false, "rewrite the property tables of docs/reference/checkers.md and internal/input/reference")
 
 // The lines of the page between which the tables stand.
 const (

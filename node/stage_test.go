@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
+	"github.com/lifegraph-os/lgos-sim/internal/run/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/lifegraph-os/lgos-sim/internal/transcript"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 )
 
 // BaselineVersion is the version of the baseline file format that this package reads and writes.

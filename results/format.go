@@ -3,7 +3,7 @@ package results
 import (
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 )
 
 // Figure formats a number for display: three significant digits below 1,000, and thousands separators from there on.

@@ -3,7 +3,7 @@ package results
 import (
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 )
 
 // The properties whose violations mean that an operation is missing at the end.

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 )
 
 // backlog is the mean number of operations that a replica lacks, over time.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/chartstest"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/chartstest"
 )
 
 type point = chartstest.Point
@@ -263,7 +263,7 @@ func TestLargeReportStaysSmall(t *testing.T) {
 
 // TestReportsOfReleasedRecords checks that what each release stored gets a report, with the samples that it has.
 func TestReportsOfReleasedRecords(t *testing.T) {
-	files, _ := filepath.Glob("../internal/release/testdata/v0.*/files/*/" + FileName)
+	files, _ := filepath.Glob("../internal/repotest/release/testdata/v0.*/files/*/" + FileName)
 	if len(files) < 12 {
 		t.Fatalf("only %d records", len(files))
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 )
 
 // figure is one chart of the report, with its table.

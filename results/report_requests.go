@@ -9,7 +9,7 @@ import (
 
 	"gonum.org/v1/plot/plotter"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 )
 
 // requestLabels names the measures of Requests.Latencies in the chart's legend.

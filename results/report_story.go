@@ -9,7 +9,7 @@ import (
 
 	"gonum.org/v1/plot/plotter"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 )
 
 // story is a stack of charts over virtual time, above the fault windows.

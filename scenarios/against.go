@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"

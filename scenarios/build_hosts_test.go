@@ -9,8 +9,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/released"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"

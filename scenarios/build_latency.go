@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/latencyfile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 

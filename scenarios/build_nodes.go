@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
-	"github.com/lifegraph-os/lgos-sim/internal/sigcache"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/run/sigcache"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"

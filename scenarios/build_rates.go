@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/latencyfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )

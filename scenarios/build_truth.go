@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"

@@ -10,7 +10,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )

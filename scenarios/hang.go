@@ -5,7 +5,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

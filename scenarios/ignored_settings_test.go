@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // What IgnoredSettings says of a key, and so what the runs with two of its values must show.

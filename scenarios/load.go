@@ -3,8 +3,8 @@ package scenarios
 import (
 	"github.com/goccy/go-yaml/ast"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 )
 
 // FindProgram points the plan of external nodes at their program on this machine, and returns a sentence for the user that

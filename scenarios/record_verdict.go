@@ -3,7 +3,7 @@ package scenarios
 import (
 	"encoding/hex"
 
-	"github.com/lifegraph-os/lgos-sim/internal/casecount"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/casecount"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -14,7 +14,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/memlimit"
+	"github.com/lifegraph-os/lgos-sim/internal/run/memlimit"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -3,8 +3,8 @@ package scenarios
 import (
 	"fmt"
 
-	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
 	"github.com/lifegraph-os/lgos-sim/internal/external"
+	"github.com/lifegraph-os/lgos-sim/internal/output/cbortext"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs an lgos-sim command on every scenario at one size: each.sh run|twice NODES FLAGS.
 # two-writers is designed for few hosts and gets 8; twice replays its generated trace, which is short.
-# With SMALL=1, so does run. It then gives each scenario its test size from internal/priority/scenarios.txt, and leaves out
+# With SMALL=1, so does run. It then gives each scenario its test size from internal/run/priority/scenarios.txt, and leaves out
 # translated-call. A scenario that the table lacks gets its own number of nodes, up to NODES.
 # With PART=I/N, twice takes every N-th scenario, starting with the I-th; two-writers belongs to part 0.
 # run writes each record, plan and report to OUT/SCENARIO-SEED, and a line per run to OUT/index.txt (--out OUT, default
@@ -19,7 +19,7 @@ listed_sizes() {
       if (time ~ /ms$/) return time / 1000
       return split(time, parts, "m") == 2 ? 60 * parts[1] + parts[2] : time + 0
     }
-    /^[a-z]/ { print int(seconds($3)), $1 ":" $2 }' internal/priority/scenarios.txt | sort -rn | cut -d ' ' -f 2
+    /^[a-z]/ { print int(seconds($3)), $1 ":" $2 }' internal/run/priority/scenarios.txt | sort -rn | cut -d ' ' -f 2
 }
 
 # test_sizes NAME... prints NAME:NODES for each scenario.

@@ -94,9 +94,9 @@ setup_onnx() {
   fi
 }
 
-# The model of text.embed, which a test and a scenario run. Its files and their hashes are in internal/modelstore.
+# The model of text.embed, which a test and a scenario run. Its files and their hashes are in internal/models/modelstore.
 setup_model() {
-  go run ./internal/modelstore/fetch text.embed ||
+  go run ./internal/models/modelstore/fetch text.embed ||
     missing "embedding model" "scripts/setup.sh, with Go and with access to Hugging Face or to a mirror in HF_ENDPOINT"
 }
 

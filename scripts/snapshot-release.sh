@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Writes what the release guard compares with into internal/release/testdata/NAME: the commit's Go API, its names, and
+# Writes what the release guard compares with into internal/repotest/release/testdata/NAME: the commit's Go API, its names, and
 # files that its build writes. The folders of other releases stay. Then embeds its node, unless that is there already.
 # It needs what scripts/setup.sh installs. See docs/reference/compatibility.md.
 set -euo pipefail
@@ -9,7 +9,7 @@ unset GIT_DIR GIT_COMMON_DIR GIT_WORK_TREE GIT_INDEX_FILE # in a git hook, the c
 name=$1
 commit=$(git rev-parse --verify --quiet --end-of-options "$2^{commit}") ||
 	{ echo "$0: this clone has no commit $2; in a shallow clone, run git fetch --unshallow" >&2; exit 3; }
-out=internal/release/testdata/$name
+out=internal/repotest/release/testdata/$name
 export GOFLAGS='-trimpath -gcflags=all=-dwarf=false' # as in the Makefile, to share its build cache
 
 work=$(mktemp -d)
@@ -19,7 +19,7 @@ mkdir -p "$files"
 git clone --quiet --shared --no-checkout . "$source" # not an archive: the build stamps its commit into what it writes
 git -C "$source" checkout --quiet --detach "$commit"
 
-go run ./internal/release/api/snapshot "$source" >"$work/new/api.go.txt"
+go run ./internal/repotest/release/api/snapshot "$source" >"$work/new/api.go.txt"
 make -C "$source" --no-print-directory build web JOBS=off
 GOOS=wasip1 GOARCH=wasm go -C "$source" build -buildvcs=false -buildmode=c-shared -ldflags='-s -w' \
 	-o "$work/agent.wasm" ./scenarios/testdata/agent
@@ -27,13 +27,13 @@ gzip -9 --no-name <"$work/agent.wasm" >"$files/agent.wasm.gz"
 
 # Today's guard runs on the released source, in place of the guard that the release has.
 scripts=internal/live/browsertest/testdata
-rm -r "$source/internal/release"
-mkdir "$source/internal/release"
-cp internal/release/*.go "$source/internal/release"
+rm -r "$source/internal/repotest/release"
+mkdir "$source/internal/repotest/release"
+cp internal/repotest/release/*.go "$source/internal/repotest/release"
 cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$source/cmd/lgos-sim"
 cp $scripts/*.mjs "$source/$scripts"
 ln -s "$PWD/third_party" "$source/third_party"
-older=$PWD/internal/release/testdata/v0.3/files # has the space that is upgraded
+older=$PWD/internal/repotest/release/testdata/v0.3/files # has the space that is upgraded
 (cd "$files" && node "$source/$scripts/store-profile.mjs" && node "$source/$scripts/store-sealed.mjs" "$older") || exit
 go -C "$source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease$' ./cmd/lgos-sim \
 	-args -snapshot-out "$work/new" -snapshot-binary "$source/bin/lgos-sim"

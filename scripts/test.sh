@@ -101,7 +101,7 @@ stage_unit() {
   local packages
   # The slowest packages start first, so that none runs alone at the end.
   packages=$(go list ./scenarios/tests ./scenarios ./cmd/lgos-sim ./sim/runner ./internal/live/browsertest ./scenarios/search ./scenarios/search/fleet \
-    ./scenarios/view ./... | grep -vE '/(scenarios/determinism|internal/doctest|internal/release(/.*)?)$') || return
+    ./scenarios/view ./... | grep -vE '/(scenarios/determinism|internal/repotest/doctest|internal/repotest/release(/.*)?)$') || return
   if [ "$mode" = all ]; then
     packages=$(grep -vxFf <(echo none; passed_packages) <<<"$packages") || return 0
   fi
@@ -110,8 +110,8 @@ stage_unit() {
 }
 
 # These run the compiler or the command on the whole tree, which Go's test cache cannot see.
-stage_release() { go_test -count=1 ./internal/release/... && go_test -count=1 -run Release ./cmd/lgos-sim; }
-stage_docs() { go_test -count=1 ./internal/doctest -args -command "$PWD/bin/lgos-sim"; }
+stage_release() { go_test -count=1 ./internal/repotest/release/... && go_test -count=1 -run Release ./cmd/lgos-sim; }
+stage_docs() { go_test -count=1 ./internal/repotest/doctest -args -command "$PWD/bin/lgos-sim"; }
 
 stage_modules() {
   go -C internal/jobs/agents run ../build -check && go -C internal/jobs/parsers run ../build -check
@@ -123,7 +123,7 @@ stage_scenarios() {
     bin/lgos-sim run $sample --nodes "$sample_nodes" --seed 1 --device cpu --out "$records"
     return
   fi
-  SMALL=1 scripts/each.sh run 60 --seed 1 --device cpu --out "$records" | grep -v '^pass .* digest ' && go run ./internal/propertycheck "$records"
+  SMALL=1 scripts/each.sh run 60 --seed 1 --device cpu --out "$records" | grep -v '^pass .* digest ' && go run ./internal/repotest/propertycheck "$records"
 }
 
 stage_digests() {

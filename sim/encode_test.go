@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/steptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/steptest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/datadriven"
-	"github.com/lifegraph-os/lgos-sim/internal/transcript"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/transcript"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )

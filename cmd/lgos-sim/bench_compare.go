@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )

@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )

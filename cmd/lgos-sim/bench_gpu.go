@@ -13,7 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
 

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change"
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )

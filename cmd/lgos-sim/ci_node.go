@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	lgossim "github.com/lifegraph-os/lgos-sim"
-	"github.com/lifegraph-os/lgos-sim/internal/change"
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 )
 
 const workingFolder = "the working folder"

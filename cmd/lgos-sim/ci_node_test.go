@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	lgossim "github.com/lifegraph-os/lgos-sim"
-	"github.com/lifegraph-os/lgos-sim/internal/change"
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )

@@ -12,8 +12,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -65,7 +65,7 @@ func TestCIPageLeadsToExplanations(t *testing.T) {
 	}
 	work.run(exitFail, binary, "ci", "good.yaml", "--plans", "plans", "--seeds", "1", "--repeat", "0", "--commit", "0123456", "--out", "out")
 	page := filepath.Join(work.dir, "out", results.ReportName)
-	pagetest.Run(t, filepath.Join("..", "..", "internal", "triage", "testdata", "findings.mjs"), append([]string{page}, checkers...)...)
+	pagetest.Run(t, filepath.Join("..", "..", "internal", "output", "triage", "testdata", "findings.mjs"), append([]string{page}, checkers...)...)
 
 	pagetest.WantTexts(t, page, ".summary", "3 findings in 5 runs.")
 	slices.SortFunc(mutants, func(a, b search.Mutant) int { return strings.Compare(a.CaughtBy, b.CaughtBy) })

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/systems"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/systems"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
 )
 
 func TestDescribeExplainsCheckersAndProperties(t *testing.T) {
@@ -88,5 +88,5 @@ func TestDescribeSaysWhetherARuleOnlyWarns(t *testing.T) {
 	wantAll(t, shown, consequenceOfRule(rule, conformance.WhyWaived(rule))) // the build may waive it
 	wantAll(t, consequenceOfRule(rule, ""), "only a warning in generated runs", "--enforce "+rule)
 	wantAll(t, consequenceOfRule(protective, ""), "fails every run")
-	wantAll(t, consequenceOfRule(protective, "retries are merged"), "waives it in internal/conformance/waivers.txt: retries are merged")
+	wantAll(t, consequenceOfRule(protective, "retries are merged"), "waives it in internal/input/conformance/waivers.txt: retries are merged")
 }

@@ -12,9 +12,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gobuild"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 )
 
 // enforceFlag is the conformance rules of --enforce. They travel as a setting, which plans, records and workers carry.

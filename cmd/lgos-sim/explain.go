@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
 )

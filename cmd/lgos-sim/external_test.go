@@ -8,13 +8,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // externalScenario changes to a new folder, and writes nodes/set.yaml there: a scenario of the test node with a fault.
 func externalScenario(t *testing.T, fault string) string {
 	t.Helper()
-	node, err := os.ReadFile(filepath.Join("..", "..", "internal", "runtest", "testdata", "node.py"))
+	node, err := os.ReadFile(filepath.Join("..", "..", "internal", "repotest", "runtest", "testdata", "node.py"))
 	if err != nil {
 		t.Fatal(err)
 	}

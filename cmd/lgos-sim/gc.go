@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/memlimit"
+	"github.com/lifegraph-os/lgos-sim/internal/run/memlimit"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/live"
 	"github.com/lifegraph-os/lgos-sim/internal/live/jobs"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

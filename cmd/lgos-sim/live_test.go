@@ -20,7 +20,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 // startServing runs a command until its last line. It returns the rows of the output by their heads, and a function that

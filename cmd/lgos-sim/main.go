@@ -16,9 +16,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/logtext"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/text/logtext"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

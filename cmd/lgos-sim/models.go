@@ -14,11 +14,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
-	"github.com/lifegraph-os/lgos-sim/internal/meter"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/textfile"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/textfile"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/text/meter"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

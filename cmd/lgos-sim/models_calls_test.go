@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 func TestTranslatedCallReplaysWithoutTheModel(t *testing.T) {

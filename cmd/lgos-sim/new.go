@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 )
 
 //go:embed starter.yaml

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/lifegraph-os/lgos-sim/internal/excuses"
+	"github.com/lifegraph-os/lgos-sim/internal/input/excuses"
 )
 
 // noExcuseFlag is the ids of --no-excuse. They travel as a setting, which plans, records and workers carry.

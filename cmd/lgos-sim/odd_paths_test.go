@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -66,7 +66,7 @@ func TestOddPathsInCommands(t *testing.T) {
 
 // TestOddPathsOfInputs reads a released history and a folder of mutants under names with special characters.
 func TestOddPathsOfInputs(t *testing.T) {
-	history, err := filepath.Abs("../../internal/release/testdata/v0.1/files/sweep/" + search.HistoryName)
+	history, err := filepath.Abs("../../internal/repotest/release/testdata/v0.1/files/sweep/" + search.HistoryName)
 	mutant, _ := filepath.Abs("../../checkers/mutants/compute-one-worker-more.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/lifegraph-os/lgos-sim/internal/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

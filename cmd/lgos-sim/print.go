@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
-	"github.com/lifegraph-os/lgos-sim/internal/logtext"
+	"github.com/lifegraph-os/lgos-sim/internal/text/logtext"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

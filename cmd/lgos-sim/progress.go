@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/meter"
+	"github.com/lifegraph-os/lgos-sim/internal/text/meter"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

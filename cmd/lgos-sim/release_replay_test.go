@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/release"
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/release"
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release"
 )
 
 var (

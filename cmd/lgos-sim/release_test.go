@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/release"
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release"
 )
 
 // forEachRelease runs a subtest on the folder of each release.

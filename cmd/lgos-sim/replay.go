@@ -14,9 +14,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/meter"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/text/meter"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"

@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/commitid"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/source/commitid"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

@@ -14,10 +14,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/lifegraph-os/lgos-sim/internal/commitid"
-	"github.com/lifegraph-os/lgos-sim/internal/idname"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/output/idname"
+	"github.com/lifegraph-os/lgos-sim/internal/source/commitid"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"

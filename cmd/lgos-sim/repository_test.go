@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change"
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
-	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gobuild"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/derived"
-	"github.com/lifegraph-os/lgos-sim/internal/memlimit"
+	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/run/memlimit"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/chartstest"
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/chartstest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/excuses"
+	"github.com/lifegraph-os/lgos-sim/internal/input/excuses"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/appview"
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/output/appview"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

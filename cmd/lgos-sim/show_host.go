@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/appview"
+	"github.com/lifegraph-os/lgos-sim/internal/output/appview"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

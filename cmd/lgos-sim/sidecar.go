@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -16,8 +16,8 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/lifegraph-os/lgos-sim/internal/derived"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // falseClaim fails with every seed.

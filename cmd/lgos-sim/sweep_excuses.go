@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/excuses"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/input/excuses"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 

@@ -12,9 +12,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/linkload"
-	"github.com/lifegraph-os/lgos-sim/internal/traceevent"
+	"github.com/lifegraph-os/lgos-sim/internal/output/traceevent"
+	"github.com/lifegraph-os/lgos-sim/internal/run/linkload"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/casecount"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/casecount"
 	"github.com/lifegraph-os/lgos-sim/internal/realrun"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/browsergpu"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/browsergpu"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestChromiumAgreesWithReference runs every variant of every kernel on Chromium's WebGPU, whose shader compiler and driver

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // The worker repeats the job's dispatches more and more often, until one job outlasts the library's own 5 s wait.

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 )

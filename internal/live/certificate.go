@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 )
 
 // certificate is a TLS certificate whose files are read at every handshake, so that a renewal needs no restart. Their

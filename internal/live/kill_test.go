@@ -18,7 +18,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )

@@ -16,7 +16,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 

@@ -12,14 +12,14 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // storedFolder returns a copy of the data folder of a plain space that v0.3 has stored.
 func storedFolder(t *testing.T) string {
 	data := filepath.Join(t.TempDir(), "data")
-	check(t, os.CopyFS(data, os.DirFS("../release/testdata/v0.3/files/live")))
+	check(t, os.CopyFS(data, os.DirFS("../repotest/release/testdata/v0.3/files/live")))
 	return data
 }
 

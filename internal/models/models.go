@@ -10,7 +10,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 // Options says where models come from. The zero value follows the environment.

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 // golden is the output of testdata/golden.py.

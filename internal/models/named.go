@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/textfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/textfile"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 // maxNamedTokens bounds the tokens that a named model reads of one text, whatever its files allow.

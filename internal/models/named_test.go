@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 func readJSON(t *testing.T, path string, into any) {

@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/wav"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/wav"
 )
 
 // MaxSpoken limits the bytes of a text for Speak. It is over an hour of speech.

@@ -142,9 +142,9 @@ func TestImportTableIsSeenFailing(t *testing.T) {
 		{"checkers/internal/model/a.go", "node/rights", false}, {"checkers/internal/model/a_test.go", "node/rights", true},
 		{"scenarios/a.go", "checkers", true}, {"scenarios/search/a.go", "node/crdt/spec", true}, {"scenarios/a.go", "cmd/lgos-sim", false},
 		{"cmd/lgos-sim/a.go", "scenarios/bench", true}, {"cmd/lgos-sim/a.go", "node", false}, {"cmd/lgos-sim/a.go", "checkers", false},
-		{"internal/appview/a.go", "scenarios", true}, {"internal/appview/a.go", "cmd/lgos-sim", false},
+		{"internal/output/appview/a.go", "scenarios", true}, {"internal/output/appview/a.go", "cmd/lgos-sim", false},
 		{"internal/live/a.go", "node/op", true}, {"internal/live/a.go", "scenarios", false}, {"internal/live/native/a.go", "checkers", false},
-		{"internal/live/a.go", "internal/appview", false}, {"internal/diskimage/a.go", "scenarios", false}, // either would import scenarios for it
+		{"internal/live/a.go", "internal/output/appview", false}, {"internal/run/diskimage/a.go", "scenarios", false}, // either would import scenarios for it
 		{"internal/live/browsertest/a_test.go", "scenarios", true}, {"internal/live/a_test.go", "cmd/lgos-sim", false},
 		{"internal/wasmnode/guest/a.go", "node", true}, {"internal/wasmnode/a.go", "sim", false},
 		{"elsewhere/a.go", "node", false}, {"sim/world_test.go", "sim", true},

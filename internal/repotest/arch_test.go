@@ -38,7 +38,7 @@ var checkerLayers = []string{"feature", "traits", "container", "decode", "truth"
 // checkerRows are the rows for checkers/internal. A package there without a row of its own is a checker family.
 func checkerRows() (rows []row) {
 	const dir = "checkers/internal"
-	may := []string{"=sim", "node/step", spec, "=gpu", "internal/replycbor", "internal/clientlog", "internal/delays", "internal/kerneloutput", "internal/released", "internal/fold", "internal/sigcache"}
+	may := []string{"=sim", "node/step", spec, "=gpu", "internal/run/replycbor", "internal/run/clientlog", "internal/measure/delays", "internal/run/kerneloutput", "internal/source/released", "internal/fold", "internal/run/sigcache"}
 	for _, l := range checkerLayers {
 		rows = append(rows, row{dir + "/" + l, "a shared package knows only those before it, and never the code under test", slices.Clone(may)})
 		may = append(may, dir+"/"+l)
@@ -60,10 +60,10 @@ func table() []row {
 		{"node/step", "it is the vocabulary that all share", nil},
 		{"netsim", "it has no clock, no queue and no world", []string{"=netsim"}},
 		{"gpu", "References must not depend on what they judge", []string{"=gpu"}},
-		{"results", "a record is read without the simulator that made it", []string{"internal/bounded", "internal/charts"}},
-		{"internal/charts", "every page uses it, so it knows only numbers", []string{"internal/charts"}},
-		{"gpu/device", "it carries out what gpu defines, and its tests do so in Chromium too", []string{"gpu", "internal/browsergpu"}},
-		{"internal/browsergpu", "it runs programs, and knows no device", []string{"=gpu"}},
+		{"results", "a record is read without the simulator that made it", []string{"internal/input/bounded", "internal/output/charts"}},
+		{"internal/output/charts", "every page uses it, so it knows only numbers", []string{"internal/output/charts"}},
+		{"gpu/device", "it carries out what gpu defines, and its tests do so in Chromium too", []string{"gpu", "internal/measure/browsergpu"}},
+		{"internal/measure/browsergpu", "it runs programs, and knows no device", []string{"=gpu"}},
 		{"node/wire", "it is below every layer", []string{"node/step"}},
 		{"node/op", "it is below every layer", []string{"node/step", "node/internal/kinds"}},
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
@@ -91,33 +91,33 @@ func table() []row {
 		{"node/internal/lens", "it is below the graph", []string{"node/op", "node/crdt", "node/journal", "node/internal/lens"}},
 		{spec, "a spec is written apart from what it judges", []string{spec}},
 		{"sim", "the world knows no LGOS", []string{"node/step", "netsim"}},
-		{"sim/fault", "a fault does things to the world alone", []string{"=sim", "node/step", "netsim", "internal/needs", "internal/explicit"}},
-		{"sim/runner", "it knows the contracts of jobs alone", []string{"=sim", "node/step", "sim/runner", "node/agent", "node/ingest", "gpu", "gpu/device", "internal/jobs", "internal/models", "internal/modelstore"}},
-		{"sim/byzantine", "a liar is a node gone wrong", []string{"=sim", "sim/byzantine", "node", "internal/needs", "internal/explicit"}},
+		{"sim/fault", "a fault does things to the world alone", []string{"=sim", "node/step", "netsim", "internal/run/needs", "internal/input/explicit"}},
+		{"sim/runner", "it knows the contracts of jobs alone", []string{"=sim", "node/step", "sim/runner", "node/agent", "node/ingest", "gpu", "gpu/device", "internal/jobs", "internal/models", "internal/models/modelstore"}},
+		{"sim/byzantine", "a liar is a node gone wrong", []string{"=sim", "sim/byzantine", "node", "internal/run/needs", "internal/input/explicit"}},
 		{"sim/bench", "its peers stand beside the engine, not on it", []string{"=sim", "node/step", "netsim", "sim/bench"}},
 		{"checkers", "a checker never uses the code that it judges", []string{"checkers", "=sim", "node/step", spec, "=gpu"}},
 		{"scenarios", "everything but the command", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
 		{"internal", "it supports the tools and the project's own tests", []string{"checkers", "gpu", "netsim", "node", spec, "results", "scenarios", "sim", "internal"}},
 		{"internal/live", "real nodes run without the scenarios and the checkers",
-			[]string{"internal/live", "internal/bounded", "internal/diskimage", "internal/modelstore", "internal/replycbor", "node", "=sim"}},
-		{"internal/clientlog", "clients write it and a checker reads it", []string{"=sim"}},
-		{"internal/delays", "checkers write it and assertions read it", []string{"=sim"}},
-		{"internal/kerneloutput", "checkers and assertions read outputs through it", nil},
-		{"internal/external", "it wraps any program, and knows no LGOS", []string{"=sim", "node/step", "internal/shell"}},
-		{"internal/explicit", "it is below every kind of workload, fault and strategy", nil},
-		{"internal/needs", "it is below every kind of workload, fault and strategy", nil},
-		{"internal/replycbor", "internal/live uses it, so it knows only the limits of a reply", []string{"node/step"}},
-		{"internal/diskimage", "internal/live uses it, so it knows only the simulator's disks", []string{"=sim", "node/step"}},
-		{"internal/wasmnode", "it wraps a node of any revision, and knows no harness", []string{"internal/wasmnode", "internal/bounded", "internal/gitrepo", "node"}},
+			[]string{"internal/live", "internal/input/bounded", "internal/run/diskimage", "internal/models/modelstore", "internal/run/replycbor", "node", "=sim"}},
+		{"internal/run/clientlog", "clients write it and a checker reads it", []string{"=sim"}},
+		{"internal/measure/delays", "checkers write it and assertions read it", []string{"=sim"}},
+		{"internal/run/kerneloutput", "checkers and assertions read outputs through it", nil},
+		{"internal/external", "it wraps any program, and knows no LGOS", []string{"=sim", "node/step", "internal/text/shell"}},
+		{"internal/input/explicit", "it is below every kind of workload, fault and strategy", nil},
+		{"internal/run/needs", "it is below every kind of workload, fault and strategy", nil},
+		{"internal/run/replycbor", "internal/live uses it, so it knows only the limits of a reply", []string{"node/step"}},
+		{"internal/run/diskimage", "internal/live uses it, so it knows only the simulator's disks", []string{"=sim", "node/step"}},
+		{"internal/wasmnode", "it wraps a node of any revision, and knows no harness", []string{"internal/wasmnode", "internal/input/bounded", "internal/source/gitrepo", "node"}},
 		{"internal/jobs", "real tabs run it, so it knows the contract of agents and no simulator", []string{"internal/jobs", "=node/agent"}},
 		{"internal/jobs/parsers", "real tabs run them, so they know the contract of ingestion and no simulator", []string{"internal/jobs", "node/agent", "node/ingest"}},
 		{"internal/jobs/agents", "real tabs run them, so they know the contract of agents and no simulator", []string{"internal/jobs/agents", "node/agent", "internal/fold"}},
-		{"internal/modelstore", "it knows files and hashes alone", []string{"internal/modelstore"}},
-		{"internal/modelstore/fetch", "it runs before the command is built", []string{"internal/modelstore", "internal/meter"}},
-		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/modelstore", "internal/textfile", "internal/wav"}},
-		{"internal/bounded", "whatever reads a user's file uses it", nil},
-		{"internal/wav", "it knows a file format alone", nil},
-		{"internal/sigcache", "nodes and checkers share it, so it knows neither", nil},
+		{"internal/models/modelstore", "it knows files and hashes alone", []string{"internal/models/modelstore"}},
+		{"internal/models/modelstore/fetch", "it runs before the command is built", []string{"internal/models/modelstore", "internal/text/meter"}},
+		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/models/modelstore", "internal/input/textfile", "internal/models/wav"}},
+		{"internal/input/bounded", "whatever reads a user's file uses it", nil},
+		{"internal/models/wav", "it knows a file format alone", nil},
+		{"internal/run/sigcache", "nodes and checkers share it, so it knows neither", nil},
 		{"internal/fold", "the node, the agents and the checkers compare texts by it", nil},
 		{"cmd/lgos-sim", "the command is thin", []string{"scenarios", "=sim", "results", "gpu", "internal"}},
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
@@ -148,20 +148,20 @@ func table() []row {
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
-	{"internal/sigcache", "it is tested with the same edge cases as the browser's verifier", []string{"internal/ed25519test"}},
-	{"node/crdt", "one conformance test holds every type to its spec", []string{spec, "internal/proptest"}},
-	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/slow"}},
-	{"internal/models", "some tests are too slow for every commit", []string{"internal/slow"}},
-	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/slow", "internal/live/jobs"}},
-	{"internal/jobs/agents/meaning", "its classifier is trained and measured with the real models", []string{"gpu", "internal/models", "internal/slow"}},
-	{"internal/jobs/parsers", "some tests are too slow for every commit", []string{"internal/slow"}},
+	{"internal/run/sigcache", "it is tested with the same edge cases as the browser's verifier", []string{"internal/testkit/ed25519test"}},
+	{"node/crdt", "one conformance test holds every type to its spec", []string{spec, "internal/testkit/proptest"}},
+	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/testkit/slow"}},
+	{"internal/models", "some tests are too slow for every commit", []string{"internal/testkit/slow"}},
+	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/testkit/slow", "internal/live/jobs"}},
+	{"internal/jobs/agents/meaning", "its classifier is trained and measured with the real models", []string{"gpu", "internal/models", "internal/testkit/slow"}},
+	{"internal/jobs/parsers", "some tests are too slow for every commit", []string{"internal/testkit/slow"}},
 	{"internal/live", "tests compare real nodes with simulated ones", []string{"internal", "netsim", "results", "scenarios", "sim"}},
-	{"node", "its tests read views that are deeper than the CBOR library's default, one imports a book, some play transcripts, and its property tests choose their number of cases", []string{"internal/replycbor", "internal/slow", "internal/proptest", "internal/transcript"}},
-	{"node/graph", "its state is held to the specs' fold", []string{spec, "internal/proptest"}},
-	{"sim", "the codecs of node/step are tested with the same values, and the engine with transcripts", []string{"internal/steptest", "internal/transcript"}},
-	{"internal/wasmnode", "the codecs of node/step are tested with the same values", []string{"internal/steptest"}},
-	{"node/browser", "likewise, and signatures with the same edge cases as in Chromium", []string{"internal/steptest", "internal/ed25519test"}},
-	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph", "internal/proptest"}},
+	{"node", "its tests read views that are deeper than the CBOR library's default, one imports a book, some play transcripts, and its property tests choose their number of cases", []string{"internal/run/replycbor", "internal/testkit/slow", "internal/testkit/proptest", "internal/testkit/transcript"}},
+	{"node/graph", "its state is held to the specs' fold", []string{spec, "internal/testkit/proptest"}},
+	{"sim", "the codecs of node/step are tested with the same values, and the engine with transcripts", []string{"internal/testkit/steptest", "internal/testkit/transcript"}},
+	{"internal/wasmnode", "the codecs of node/step are tested with the same values", []string{"internal/testkit/steptest"}},
+	{"node/browser", "likewise, and signatures with the same edge cases as in Chromium", []string{"internal/testkit/steptest", "internal/testkit/ed25519test"}},
+	{"node/internal/lens", "the laws are tested through a graph", []string{"node/graph", "internal/testkit/proptest"}},
 	{"sim/byzantine", "a falsified output is checked against its compute kernel", []string{"=gpu"}},
 	{"checkers/internal", "tests run the checkers on the shared fixture", []string{"=checkers", "checkers/internal/checktest", "checkers/internal/optest"}},
 	{"checkers/internal/truth", "a test asks what each kind of fault leaves working", []string{"sim/fault"}},
@@ -359,6 +359,9 @@ func importsOf(file string, text []byte) (found []breach) {
 		if !ok {
 			found = append(found, breach{file, "imports", folder + " has no row in the table of the design: give it one"})
 			continue
+		}
+		if !test {
+			found = append(found, groupBreaches(file, folder, target)...)
 		}
 		allowed := r.may
 		if extra, ok := rowOf(testsMay, folder); ok && test {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/priority"
+	"github.com/lifegraph-os/lgos-sim/internal/run/priority"
 )
 
 // script runs one of the scripts with the stub commands first in PATH.

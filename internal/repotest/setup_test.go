@@ -50,7 +50,7 @@ func TestSetup(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			stubs := map[string]string{"python3": "", "uname": "echo Linux"} // internal/macos tests the other system
+			stubs := map[string]string{"python3": "", "uname": "echo Linux"} // internal/repotest/macos tests the other system
 			maps.Copy(stubs, c.stubs)
 			for stub, text := range stubs {
 				if err := os.WriteFile(filepath.Join(bin, stub), []byte("#!"+filepath.Join(bin, "bash")+"\n"+text+"\n"), 0o755); err != nil {

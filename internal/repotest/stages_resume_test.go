@@ -33,12 +33,12 @@ func TestResumeRunsWhatHasNotPassed(t *testing.T) {
 	}{
 		{
 			env:  []string{"AT=part 2/8", "ACTION=kill -9 $SCRIPT $PPID", "TMPDIR=" + t.TempDir()},
-			runs: []string{"internal/doctest", "each.sh run", "part 1/8"}, skipped: []string{"part 3/8"},
+			runs: []string{"internal/repotest/doctest", "each.sh run", "part 1/8"}, skipped: []string{"part 3/8"},
 		},
 		{
 			env:     []string{"RESUME=1", "BROKEN=example/second"},
 			runs:    []string{"directory build", "--reuse results/runs/test-all/scenarios part 2/8", "mutants.sh part 3/4", "example/first"},
-			skipped: []string{"internal/doctest", "each.sh run", "part 1/8"},
+			skipped: []string{"internal/repotest/doctest", "each.sh run", "part 1/8"},
 		},
 		{env: []string{"RESUME=1"}, passes: true, runs: []string{"example/second"}, skipped: []string{"example/first", "mutants.sh"}},
 		{env: []string{"STAGES=unit"}, passes: true, runs: []string{"-count=1", "example/first"}},
@@ -76,7 +76,7 @@ func TestResumeTakesNothingFromAnotherTree(t *testing.T) {
 	} {
 		tree.mustShell(c.before)
 		out, code := tree.runStages("all", append(strings.Fields(c.env), "STAGES=docs", "RESUME=1", "AT=doctest", "ACTION="+c.during)...)
-		resumed := !strings.Contains(out, "internal/doctest")
+		resumed := !strings.Contains(out, "internal/repotest/doctest")
 		if code != 0 || !strings.Contains(out, c.want) || resumed != (c.want == "test: resuming") {
 			t.Errorf("%s: exit %d, want %q\n%s", c.name, code, c.want, out)
 		}

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/steptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/steptest"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode/abi"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )

@@ -18,7 +18,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 )
 
 // MaxModuleBytes limits a module, compressed or not.

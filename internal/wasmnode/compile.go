@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 )
 
 // adapter holds the sources that make a module of a revision that has none of its own.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 )
 
 // Commit is a commit of the git repository of the current folder.

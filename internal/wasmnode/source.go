@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 )
 
 const (

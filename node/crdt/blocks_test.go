@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"github.com/lifegraph-os/lgos-sim/internal/proptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 	"pgregory.net/rapid"
 
-	"github.com/lifegraph-os/lgos-sim/internal/proptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/proptest"
 )
 
 // TestValuesEqualRead maintains value indexes through edits of all types, invalidations and index evictions. For every

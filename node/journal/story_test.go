@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
-	"github.com/lifegraph-os/lgos-sim/internal/transcript"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )

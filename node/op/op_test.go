@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"github.com/fxamacker/cbor/v2"
-	"github.com/lifegraph-os/lgos-sim/internal/proptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"pgregory.net/rapid"
 )

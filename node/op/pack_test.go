@@ -12,7 +12,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 	"pgregory.net/rapid"
 
-	"github.com/lifegraph-os/lgos-sim/internal/proptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/proptest"
 )
 
 // testTalk generates a conversation among three devices, in which each reply refers to an element of the previous one.

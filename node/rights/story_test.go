@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/internal/transcript"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"

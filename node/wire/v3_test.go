@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
 
-	"github.com/lifegraph-os/lgos-sim/internal/proptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/proptest"
 )
 
 // blanks returns an empty frame of each class added in version 3.

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
 
-	"github.com/lifegraph-os/lgos-sim/internal/proptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/proptest"
 )
 
 func drawIDs(t *rapid.T, max int) IDs {

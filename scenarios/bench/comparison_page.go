@@ -8,9 +8,9 @@ import (
 
 	"gonum.org/v1/gonum/stat/distuv"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/sheet"
-	"github.com/lifegraph-os/lgos-sim/internal/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/sheet"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

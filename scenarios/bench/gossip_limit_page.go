@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/sheet"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/sheet"
 )
 
 // limitSections returns the result of each search, and what it measured on its way.

@@ -8,8 +8,8 @@ import (
 
 	"gonum.org/v1/plot"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/sheet"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/sheet"
 )
 
 // Plot draws the distributions of delay, delay against bytes, and each metric with its confidence interval. A table with a

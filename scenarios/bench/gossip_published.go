@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/confidence"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/confidence"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/browsergpu"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/browsergpu"
 )
 
 // Browser is the device of GPUOptions that runs the shaders on Chromium's WebGPU.

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 )
 
 // gpuJob is one input that the benchmark times.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts/sheet"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/sheet"
 )
 
 // Plot draws for each kernel the time of a job against its size, with a line for each device and library, and the phases on

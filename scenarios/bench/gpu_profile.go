@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 )
 
 // TestMain lets the test binary be its own GPU worker.

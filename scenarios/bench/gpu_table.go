@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 )
 
 // GPURow is one kernel on one device, or in one library, at one size.

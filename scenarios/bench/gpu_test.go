@@ -13,8 +13,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // smallGPUBench times each kernel's smallest job, also on one core, without WebGPU.

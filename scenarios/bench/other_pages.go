@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/sheet"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/sheet"
 )
 
 // The pages of the benchmarks engine, crdt and scale.

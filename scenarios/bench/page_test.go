@@ -11,11 +11,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/chartstest"
-	"github.com/lifegraph-os/lgos-sim/internal/gate"
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/chartstest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -322,5 +322,5 @@ func TestPagesInBrowser(t *testing.T) {
 		}
 		files = append(files, file)
 	}
-	pagetest.Run(t, "../../internal/pagetest/testdata/static.mjs", files...)
+	pagetest.Run(t, "../../internal/testkit/pagetest/testdata/static.mjs", files...)
 }

@@ -13,8 +13,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gitrepo"
-	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gobuild"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

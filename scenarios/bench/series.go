@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

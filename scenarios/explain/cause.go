@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/linkload"
+	"github.com/lifegraph-os/lgos-sim/internal/run/linkload"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

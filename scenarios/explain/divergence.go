@@ -12,7 +12,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/internal/cbortext"
+	"github.com/lifegraph-os/lgos-sim/internal/output/cbortext"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"

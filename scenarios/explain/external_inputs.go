@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

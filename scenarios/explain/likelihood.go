@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/sim"

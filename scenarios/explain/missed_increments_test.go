@@ -3,7 +3,7 @@ package explain
 import (
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 )
 
 func TestAmountsThatATotalRulesOut(t *testing.T) {

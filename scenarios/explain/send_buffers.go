@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/linkload"
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/run/linkload"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/lifegraph-os/lgos-sim/internal/transcript"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/results"

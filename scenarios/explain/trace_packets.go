@@ -1,7 +1,7 @@
 package explain
 
 import (
-	"github.com/lifegraph-os/lgos-sim/internal/linkload"
+	"github.com/lifegraph-os/lgos-sim/internal/run/linkload"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
-	"github.com/lifegraph-os/lgos-sim/internal/charts/chartstest"
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts/chartstest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -219,5 +219,5 @@ func TestPageInBrowser(t *testing.T) {
 	if err := os.WriteFile(file, page, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	pagetest.Run(t, "../../internal/pagetest/testdata/static.mjs", file)
+	pagetest.Run(t, "../../internal/testkit/pagetest/testdata/static.mjs", file)
 }

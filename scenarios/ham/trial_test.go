@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/lastwriter"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )

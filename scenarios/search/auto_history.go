@@ -14,7 +14,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lifegraph-os/lgos-sim/internal/filename"
+	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
 )
 
 // autoHistory stores one JSON line per result, so that an interrupted run can resume. A kill stays valid while the edit

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
-	"github.com/lifegraph-os/lgos-sim/internal/filename"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

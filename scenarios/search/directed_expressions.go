@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change"
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 )
 
 // ChangedExpression is a changed condition or value, with what no run has shown of it.

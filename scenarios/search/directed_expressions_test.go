@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
 )
 
 func TestSummaryNamesWhatIsUntested(t *testing.T) {

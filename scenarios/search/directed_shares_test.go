@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 )

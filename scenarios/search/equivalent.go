@@ -13,7 +13,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	_ "modernc.org/sqlite" // the driver
 
-	"github.com/lifegraph-os/lgos-sim/internal/filename"
+	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gobuild"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gobuild"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestSchemaIsItsEdits checks that with each switch on, a program prints the same as with that edit alone. With none

@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
 )
 
 // Building takes most of a mutant's time. So the mutants that change only the bodies of functions share one binary, in

@@ -15,9 +15,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
-	"github.com/lifegraph-os/lgos-sim/internal/filename"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 func TestMutantAsCommitHasProbesOnlyInItsCopy(t *testing.T) {

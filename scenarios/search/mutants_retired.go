@@ -3,7 +3,7 @@ package search
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

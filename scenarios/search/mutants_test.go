@@ -12,7 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"

@@ -17,7 +17,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/filename"
+	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

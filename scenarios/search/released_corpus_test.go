@@ -10,7 +10,7 @@ import (
 
 // TestReleasedCorpusOpens is the release guard's test of a corpus, whose reader is not exported. Each snapshot has three runs.
 func TestReleasedCorpusOpens(t *testing.T) {
-	files, err := filepath.Glob("../../internal/release/testdata/*/files/corpus/" + indexPattern)
+	files, err := filepath.Glob("../../internal/repotest/release/testdata/*/files/corpus/" + indexPattern)
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no release has stored a corpus (%v)", err)
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 )
 
 // findingName returns the name of the folder for a run of this sweep.

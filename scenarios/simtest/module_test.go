@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestFromAnotherModule runs the tests of testdata/user in a module of their own, which cannot import internal packages.

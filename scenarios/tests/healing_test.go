@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	. "github.com/lifegraph-os/lgos-sim/scenarios"

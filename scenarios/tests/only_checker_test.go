@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	. "github.com/lifegraph-os/lgos-sim/scenarios"
 )

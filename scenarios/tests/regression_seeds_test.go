@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )

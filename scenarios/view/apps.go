@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/appview"
+	"github.com/lifegraph-os/lgos-sim/internal/output/appview"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/idname"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
+	"github.com/lifegraph-os/lgos-sim/internal/output/idname"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/linkload"
+	"github.com/lifegraph-os/lgos-sim/internal/run/linkload"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

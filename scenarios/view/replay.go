@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/diskimage"
+	"github.com/lifegraph-os/lgos-sim/internal/run/diskimage"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

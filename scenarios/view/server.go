@@ -18,7 +18,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/charts"
+	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

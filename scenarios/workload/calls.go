@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
-	"github.com/lifegraph-os/lgos-sim/internal/wav"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/models/wav"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
 	"github.com/lifegraph-os/lgos-sim/sim"

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/wav"
+	"github.com/lifegraph-os/lgos-sim/internal/models/wav"
 )
 
 func TestCallsReadTheirClip(t *testing.T) {

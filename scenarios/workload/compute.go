@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

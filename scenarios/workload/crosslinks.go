@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload/internal/appuser"
 )
 

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 )
 
 // A Spec in this package may have the optional methods below. The tools reach them through the functions of this file, so

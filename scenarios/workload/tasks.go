@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"

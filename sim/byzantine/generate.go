@@ -3,7 +3,7 @@ package byzantine
 import (
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 )
 
 // Each strategy chooses its fields for a generated scenario, and declares what it needs. One that acts as a single member in any

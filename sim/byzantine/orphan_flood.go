@@ -1,7 +1,7 @@
 package byzantine
 
 import (
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"

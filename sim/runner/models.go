@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 // fetchWork is the work charged per fetched byte. Models come from static hosting, which is not a simulated host and is

@@ -18,7 +18,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	livejobs "github.com/lifegraph-os/lgos-sim/internal/live/jobs"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 

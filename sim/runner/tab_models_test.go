@@ -14,8 +14,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	livejobs "github.com/lifegraph-os/lgos-sim/internal/live/jobs"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 

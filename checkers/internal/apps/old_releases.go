@@ -3,7 +3,7 @@ package apps
 import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 )
 
 // precedesPromises reports whether a release is the released build that has the applications without the promises of

@@ -6,7 +6,7 @@ import (
 	"math"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/kerneloutput"
+	"github.com/lifegraph-os/lgos-sim/internal/run/kerneloutput"
 )
 
 // How much of a wrong output a violation shows.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

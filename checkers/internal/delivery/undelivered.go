@@ -4,7 +4,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

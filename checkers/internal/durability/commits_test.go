@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

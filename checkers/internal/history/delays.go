@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

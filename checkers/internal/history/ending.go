@@ -5,7 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

@@ -3,7 +3,7 @@ package history
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 )
 
 // shownText is a read of a text, with the position of each character.

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 )
 
 // object is the history of one register, set, counter or text.

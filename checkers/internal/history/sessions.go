@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 )
 
 // memory is what a session knows of an object at some moment.

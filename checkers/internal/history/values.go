@@ -1,7 +1,7 @@
 package history
 
 import (
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 )
 
 // checkValues checks that every read shows only what was written.

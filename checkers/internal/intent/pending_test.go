@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 )
 
 // twoParagraphs returns a document with "a" in block 1 and "b" in block 2, and a function that adds an edit of host 1.

@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/prose"
-	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
+	"github.com/lifegraph-os/lgos-sim/internal/run/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

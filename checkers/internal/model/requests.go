@@ -7,7 +7,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
+	"github.com/lifegraph-os/lgos-sim/internal/run/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

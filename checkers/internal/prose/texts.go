@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
+	"github.com/lifegraph-os/lgos-sim/internal/run/replycbor"
 )
 
 // Format is how a field holds its prose.

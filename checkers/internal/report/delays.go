@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 )
 
 // missKey identifies an entry of Builder.misses.

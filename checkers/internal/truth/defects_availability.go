@@ -1,6 +1,6 @@
 package truth
 
-import "github.com/lifegraph-os/lgos-sim/internal/released"
+import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 
 // The defects by which a node keeps an operation from being written or delivered.
 const (

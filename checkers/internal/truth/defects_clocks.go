@@ -1,6 +1,6 @@
 package truth
 
-import "github.com/lifegraph-os/lgos-sim/internal/released"
+import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 
 // The defects of v0.4 in the time of checkpoints, and in judging what is up to date.
 const (

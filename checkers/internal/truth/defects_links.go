@@ -1,6 +1,6 @@
 package truth
 
-import "github.com/lifegraph-os/lgos-sim/internal/released"
+import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 
 // The defects on slow links.
 const (

@@ -1,6 +1,6 @@
 package truth
 
-import "github.com/lifegraph-os/lgos-sim/internal/released"
+import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 
 // VersionsMixForks is a defect of edit_text with a version.
 const VersionsMixForks Gap = "versions-mix-forks"

@@ -3,7 +3,7 @@ package truth
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 )
 
 // Gap names something that a released build lacks or gets wrong, and that later code has or gets right.

@@ -18,11 +18,11 @@ steps:
   - {at: 7s, by: bob, do: join_call, with: {call: $call}}
   - {at: 8s, by: bob, do: send_message, with: {channel: $hall, text: photo}, as: message}
   - {at: 9s, by: ann, do: play_call, with: {call: $call}}
-  - {at: 10s, by: bob, do: speak, with: {call: $call, audio: {path: ../../../internal/release/testdata/v0.6/files/tab.lgoslife}}}
+  - {at: 10s, by: bob, do: speak, with: {call: $call, audio: {path: ../../../internal/repotest/release/testdata/v0.6/files/tab.lgoslife}}}
   - at: 11s
     by: bob
     do: add_attachment
-    with: {message: $message, name: a.jpg, media_type: image/jpeg, data: {path: ../../../internal/release/testdata/v0.6/files/agent.wasm.gz}}
+    with: {message: $message, name: a.jpg, media_type: image/jpeg, data: {path: ../../../internal/repotest/release/testdata/v0.6/files/agent.wasm.gz}}
     reply: durable
 assert:
   - {metric: audio late, below: 5%}

@@ -1,6 +1,6 @@
 // Opens the reports that TestRunReportsInChromium has written into a folder.
 import assert from 'node:assert/strict';
-import {withPage, assertAccessible, closeBrowser} from '../../../internal/pagetest/page.mjs';
+import {withPage, assertAccessible, closeBrowser} from '../../../internal/testkit/pagetest/page.mjs';
 
 const [folder] = process.argv.slice(2);
 

@@ -15,7 +15,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/markup"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/samples"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 )
 

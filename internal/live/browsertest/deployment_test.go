@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestSealedSpace has a user found an encrypted space, and invite through the page.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestLending has one tab lend its WebGPU and another its CPU to the verified inference of a third, which has no model. The

@@ -4,8 +4,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/released"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -38,7 +38,7 @@ func runOnReleases(t *testing.T, first, last uint8, script string, args ...strin
 		if r.Node < first || r.Node > last {
 			continue
 		}
-		files := filepath.Join(top, "internal/release/testdata", r.Name, "files")
+		files := filepath.Join(top, "internal/repotest/release/testdata", r.Name, "files")
 		t.Run(r.Name, func(t *testing.T) { run(t, script, append([]string{files}, args...)...) })
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestChat has two users react, edit, reply in threads, exchange files, search a long history and have it summarized.

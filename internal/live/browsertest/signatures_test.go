@@ -13,9 +13,9 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/internal/ed25519test"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/ed25519test"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )

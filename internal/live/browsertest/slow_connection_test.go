@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestSlowConnectionSetting switches the page's setting on and off. The node must be a leaf in the boot between, and only in

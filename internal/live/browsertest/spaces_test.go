@@ -3,7 +3,7 @@ package browsertest
 import (
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // TestSpaces has a user found a second space on the same server, link to it from the first, see its news, drop it and get it back.

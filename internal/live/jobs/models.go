@@ -9,7 +9,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 // ModelsPath is where a server mounts Models. A file's path is ModelsPath followed by its SHA-256 in hexadecimal.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 func TestModels(t *testing.T) {

@@ -16,7 +16,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"

@@ -14,7 +14,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"
 	"github.com/lifegraph-os/lgos-sim/node/step"

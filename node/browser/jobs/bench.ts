@@ -1,5 +1,5 @@
 // The page of `lgos-sim bench gpu --browser`: it runs programs with a tab's own Adapter, and times them. The other side is
-// internal/browsergpu, which embeds this file's bundle.
+// internal/measure/browsergpu, which embeds this file's bundle.
 import { Adapter, type Phases, type Program } from "./webgpu.ts";
 
 /** The first report names the adapter, and each later one answers a program. The body of its request is the output. */

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 

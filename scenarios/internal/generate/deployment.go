@@ -1,6 +1,6 @@
 package generate
 
-import "github.com/lifegraph-os/lgos-sim/internal/needs"
+import "github.com/lifegraph-os/lgos-sim/internal/run/needs"
 
 // deployedPercent is the share of runs that try to be deployments. Some strategies need a plain space or direct dials.
 const deployedPercent = 31

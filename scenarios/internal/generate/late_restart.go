@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )

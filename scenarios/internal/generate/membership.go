@@ -1,7 +1,7 @@
 package generate
 
 import (
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"

@@ -3,7 +3,7 @@ package generate
 import (
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"

@@ -3,7 +3,7 @@ package generate
 import (
 	"cmp"
 
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/lifegraph-os/lgos-sim/internal/needs"
+	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )

@@ -3,7 +3,7 @@ package generate
 import (
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 

@@ -8,7 +8,7 @@ import (
 	"io"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/change/probe"
+	"github.com/lifegraph-os/lgos-sim/internal/source/change/probe"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )

@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
 )
 
 const module = "github.com/lifegraph-os/lgos-sim/"

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/input/latencyfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -44,8 +44,8 @@ func TestGeneratedFilesAreCurrent(t *testing.T) {
 		lines = append(lines, line)
 	}
 	files := map[string][]byte{
-		"internal/reference/entries.json": slices.Concat([]byte("[\n"), bytes.Join(lines, []byte(",\n")), []byte("\n]\n")),
-		"scenarios/scenario.schema.json":  all.Schema(),
+		"internal/input/reference/entries.json": slices.Concat([]byte("[\n"), bytes.Join(lines, []byte(",\n")), []byte("\n]\n")),
+		"scenarios/scenario.schema.json":        all.Schema(),
 	}
 	for name, text := range all.Pages() {
 		files["docs/reference/"+name] = text

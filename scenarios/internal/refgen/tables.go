@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
 )
 
 // requests returns the entries of all requests, from their rows in the checkers' tables.

@@ -1,6 +1,6 @@
 package remedy
 
-import "github.com/lifegraph-os/lgos-sim/internal/plural"
+import "github.com/lifegraph-os/lgos-sim/internal/text/plural"
 
 // Claim returns why a workload never did what it claims, if the run's counts show that, and what to change.
 func Claim(claim string, counts map[string]int64) (cause, remedy string) {

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

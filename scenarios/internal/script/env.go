@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 

@@ -7,8 +7,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 )
 
 // numberType is how a compute kernel stores a number.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 )

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

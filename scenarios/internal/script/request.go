@@ -13,9 +13,9 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

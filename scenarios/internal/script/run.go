@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/kerneloutput"
+	"github.com/lifegraph-os/lgos-sim/internal/run/kerneloutput"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"

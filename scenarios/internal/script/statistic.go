@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/delays"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
 )
 
 // statistic is a percentile of a distribution, or its count.

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 )
 
 var assertionName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)

@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 )
 
 // This file converts what people write for a user, a duration, a file and a document into what a request needs.

@@ -5,7 +5,7 @@ package shrunk
 import (
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

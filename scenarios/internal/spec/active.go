@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/lifegraph-os/lgos-sim/internal/released"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/latencyfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/latencyfile"
 )
 
 // LatencyTimes returns the values of Network.Times.

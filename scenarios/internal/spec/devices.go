@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 )
 
 // checkDevice checks the name of a group's device. The builder reads the file, if it is one.

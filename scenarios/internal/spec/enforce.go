@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 )
 
 func (s *Scenario) checkEnforce() error {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/excuses"
+	"github.com/lifegraph-os/lgos-sim/internal/input/excuses"
 )
 
 func (s *Scenario) checkNoExcuse() error {

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/clientlog"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/logtext"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/text/logtext"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 )
 
 // NodeLimits lowers limits of native nodes, so that a short run reaches them. Each may be from 1 to the build's own value, which

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
-	"github.com/lifegraph-os/lgos-sim/internal/excuses"
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/input/excuses"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )

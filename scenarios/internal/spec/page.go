@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/lifegraph-os/lgos-sim/internal/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 )
 
 // Limits of Node.Page. With smaller pages, a boot would spend far longer waiting for reads than verifying, and the

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 	"github.com/lifegraph-os/lgos-sim/node/launcher"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"

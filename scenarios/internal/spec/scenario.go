@@ -8,8 +8,8 @@ package spec
 import (
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/explicit"
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 

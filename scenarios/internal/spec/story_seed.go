@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strconv"
 
-	"github.com/lifegraph-os/lgos-sim/internal/textfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/textfile"
 )
 
 // storyComment is how the releases up to v0.6 began a story, when a scenario had no key for its seed.

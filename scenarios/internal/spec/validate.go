@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"github.com/lifegraph-os/lgos-sim/internal/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 )
 
 // MaxFile limits the size of a scenario file. The largest built-in scenario has 3 KiB, and the parser takes seconds for the

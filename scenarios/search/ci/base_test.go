@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
-	"github.com/lifegraph-os/lgos-sim/internal/logtext"
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
-	"github.com/lifegraph-os/lgos-sim/internal/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/text/logtext"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"

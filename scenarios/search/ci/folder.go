@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
-	"github.com/lifegraph-os/lgos-sim/internal/derived"
-	"github.com/lifegraph-os/lgos-sim/internal/memlimit"
-	"github.com/lifegraph-os/lgos-sim/internal/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/run/memlimit"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
-	"github.com/lifegraph-os/lgos-sim/internal/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/plural"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"

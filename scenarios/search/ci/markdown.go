@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/lifegraph-os/lgos-sim/internal/logtext"
+	"github.com/lifegraph-os/lgos-sim/internal/text/logtext"
 )
 
 // This file makes Markdown that shows a text as it is. It uses code spans rather than backslashes, because GitHub and GitLab look for

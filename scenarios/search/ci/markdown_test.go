@@ -11,7 +11,7 @@ import (
 	"github.com/yuin/goldmark/extension"
 	markdownhtml "github.com/yuin/goldmark/renderer/html"
 
-	"github.com/lifegraph-os/lgos-sim/internal/logtext"
+	"github.com/lifegraph-os/lgos-sim/internal/text/logtext"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

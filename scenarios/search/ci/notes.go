@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strconv"
 
-	"github.com/lifegraph-os/lgos-sim/internal/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

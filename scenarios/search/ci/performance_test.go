@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/gate"
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/conformance"
-	"github.com/lifegraph-os/lgos-sim/internal/pagetest"
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
-	"github.com/lifegraph-os/lgos-sim/internal/shell"
-	"github.com/lifegraph-os/lgos-sim/internal/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/priority"
+	"github.com/lifegraph-os/lgos-sim/internal/run/priority"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/priority"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/run/priority"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -117,7 +117,7 @@ func TestOrderOfScenarios(t *testing.T) {
 	if one[n] == other[n] || !slices.Equal(slices.Sorted(slices.Values(one)), inOrder(len(all))) {
 		t.Errorf("the other scenarios do not rotate, or some are missing: %v", one)
 	}
-	// internal/propertycheck compares the table with the records of all scenarios.
+	// internal/repotest/propertycheck compares the table with the records of all scenarios.
 	if declared := len(checkers.Properties()); len(covered) < declared*9/10 || n > len(all)/3 {
 		t.Errorf("%d scenarios cover %d of %d properties: make %s anew", n, len(covered), declared, priority.File)
 	}

@@ -1,7 +1,7 @@
 package ci
 
 import (
-	"github.com/lifegraph-os/lgos-sim/internal/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )

@@ -15,7 +15,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"github.com/lifegraph-os/lgos-sim/internal/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 )
 
 // connection is a connection to a JetStream server.

@@ -21,7 +21,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/commitid"
+	"github.com/lifegraph-os/lgos-sim/internal/source/commitid"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )

@@ -1,7 +1,7 @@
 // Uses each panel of the viewer. Arguments: the addresses of viewers of the canary, of the plan ancestors-evicted-after-a-receipt,
 // and of a run with more hosts than lanes.
 import assert from 'node:assert/strict';
-import {withPage, assertAccessible, closeBrowser} from '../../../internal/pagetest/page.mjs';
+import {withPage, assertAccessible, closeBrowser} from '../../../internal/testkit/pagetest/page.mjs';
 
 const [canary, stranded, large] = process.argv.slice(2);
 

@@ -1,7 +1,7 @@
 // Follows failures that take minutes. Arguments: the addresses of viewers of the plans backlog-to-two-neighbours-in-turn,
 // largest-operations-on-a-slow-downlink and ancestors-evicted-after-a-receipt.
 import assert from 'node:assert/strict';
-import {withPage, assertAccessible, closeBrowser} from '../../../internal/pagetest/page.mjs';
+import {withPage, assertAccessible, closeBrowser} from '../../../internal/testkit/pagetest/page.mjs';
 
 const [backlog, largest, evicted] = process.argv.slice(2);
 

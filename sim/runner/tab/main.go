@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )

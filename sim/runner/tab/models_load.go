@@ -8,7 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/modelstore"
+	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 )
 
 // loadedModel is a model on one of the execution providers of ONNX Runtime Web.

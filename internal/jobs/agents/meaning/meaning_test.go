@@ -14,7 +14,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/slow"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 var update = flag.Bool("update", false, "compute classes.bin from testdata/training.tsv")

@@ -117,7 +117,7 @@ function settle(users) {
 
 /**
  * Upgrades v0.3's space, and uses all that charter version 3 adds. It stores the data folder, two profiles and an export in the
- * folder team. internal/release/team.go and stored-profile.mjs open them.
+ * folder team. internal/repotest/release/team.go and stored-profile.mjs open them.
  */
 async function storeTeam() {
   const {listen, passphrase, message} = readOlder('recovery-user.json');

@@ -12,7 +12,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
-	"github.com/lifegraph-os/lgos-sim/internal/steptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/steptest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/lifegraph-os/lgos-sim/internal/ed25519test"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/ed25519test"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 

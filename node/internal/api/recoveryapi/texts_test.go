@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/lifegraph-os/lgos-sim/internal/proptest"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/proptest"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
+	"github.com/lifegraph-os/lgos-sim/internal/run/replycbor"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/replycbor"
-	"github.com/lifegraph-os/lgos-sim/internal/viewkeys"
+	"github.com/lifegraph-os/lgos-sim/internal/run/replycbor"
+	"github.com/lifegraph-os/lgos-sim/internal/run/viewkeys"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

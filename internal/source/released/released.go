@@ -1,0 +1,38 @@
+// Package released lists the releases of lgos-sim. It imports nothing, so the checkers may use it. Each release also has its
+// node in internal/wasmnode/releases and its snapshot in internal/repotest/release/testdata, which the release guard compares with this list.
+package released
+
+// The names of the releases.
+const (
+	V01 = "v0.1" // its node writes disk format 1
+	V02 = "v0.2" // the first with the seven applications
+	V03 = "v0.3" // the first with charter version 2
+	V04 = "v0.4" // the first with charter version 3
+	V05 = "v0.5" // it corrects the node of v0.4, and has the same node release
+	V06 = "v0.6" // the first with a directed search; it too has that node release
+)
+
+// Release is a released commit.
+type Release struct {
+	Name   string
+	Commit string // its first seven digits
+	Node   uint8  // the newest node release that it has
+}
+
+// All returns the releases, oldest first.
+func All() []Release {
+	return []Release{
+		{V01, "4c0cc62", 3},
+		{V02, "6d147ee", 4},
+		{V03, "7570e98", 5},
+		{V04, "d6ac504", 6},
+		{V05, "f074e06", 6},
+		{V06, "3cf5c86", 6},
+	}
+}
+
+// Newest returns the last release.
+func Newest() Release {
+	all := All()
+	return all[len(all)-1]
+}

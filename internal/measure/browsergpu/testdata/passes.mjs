@@ -1,7 +1,7 @@
 // Counts what the Adapter of the tab and of the benchmark asks of a stand-in for WebGPU.
 import assert from "node:assert/strict";
 
-import { Adapter } from "../../../node/browser/jobs/webgpu.ts";
+import { Adapter } from "../../../../node/browser/jobs/webgpu.ts";
 
 let counts;
 

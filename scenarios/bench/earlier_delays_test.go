@@ -15,11 +15,13 @@ func TestDelaysAreComparedLikeForLike(t *testing.T) {
 	now.LowerBounds = []string{name}
 
 	_, later, fromSaving := MatchDelays(old, now)
-	if !fromSaving || len(later.Rows) != 1 || len(later.Costs) != 1 || later.values(name)[0] != 0.010 || later.isLowerBound(name) {
+	isWhole := len(later.Rows) == 1 && len(later.Costs) == 1
+	if !fromSaving || !isWhole || later.values(name)[0] != 0.010 || later.isLowerBound(name) {
 		t.Errorf("against v0.6, want only the delay after saving: %+v", later)
 	}
 	earlier, later, fromSaving := MatchDelays(now, now)
-	if fromSaving || len(earlier.Costs) != 1 || len(later.Costs) != 1 || later.values(name)[0] != 0.018 || !later.isLowerBound(name) {
+	keepsCosts := len(earlier.Costs) == 1 && len(later.Costs) == 1
+	if fromSaving || !keepsCosts || later.values(name)[0] != 0.018 || !later.isLowerBound(name) {
 		t.Errorf("against itself, want the delay from the request as the only cost: %+v", later)
 	}
 }

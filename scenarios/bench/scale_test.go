@@ -106,7 +106,8 @@ func TestScaleCountsFromTheRequest(t *testing.T) {
 	note(3, 3*time.Second, step.NoteApplied)
 	note(1, 4*time.Second, step.NoteDurable)
 	r, err := s.result()
-	if err != nil || r.Delay != 3 || r.Durable != 4 || r.AfterSaving != (ScaleDelays{1, 1, 2}) || r.Missing != 2 || r.Unsent != 1 {
+	hasRightDelays := r.Delay == 3 && r.Durable == 4 && r.AfterSaving == ScaleDelays{1, 1, 2}
+	if err != nil || !hasRightDelays || r.Missing != 2 || r.Unsent != 1 {
 		t.Errorf("%+v: %v", r, err)
 	}
 	if text := (ScaleTable{Runs: []ScaleRun{r}}).String(); !strings.Contains(text, "the offered load was not reached at 3 hosts") {

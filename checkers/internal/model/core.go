@@ -52,6 +52,21 @@ func (b *History) HasQuorum(author sim.HostID, space decode.Key, passes func(sim
 	return missing == 0
 }
 
+// SkipQuorumLost is the reason to skip what only beacons that have lost their disks' contents may have known.
+const SkipQuorumLost = "a whole quorum of beacons lost what it had stored"
+
+// QuorumLostContents reports whether, within an interval, as many beacons of one of a space's placements lost contents of their disks
+// as make a quorum. No beacon then need know what that quorum had acknowledged.
+func (b *History) QuorumLostContents(space decode.Key, from, to time.Duration) bool {
+	s := b.SpaceByID[space]
+	if s == nil {
+		return false
+	}
+	lostContents := func(h sim.HostID) bool { return !b.Truth.Works(h, truth.DiskContents, from, to) }
+	lostQuorum := func(p truth.Placement) bool { return p.Acks > 0 && truth.QuorumMet(&p, lostContents) }
+	return lostQuorum(b.Truth.Spaces[s.Number].Placement) || slices.ContainsFunc(b.LaterPlacements(s), lostQuorum)
+}
+
 // QuorumsMet reports whether a quorum of each placement passes a test.
 func QuorumsMet(all []*PlacementProposal, passes func(sim.HostID) bool) bool {
 	return !slices.ContainsFunc(all, func(p *PlacementProposal) bool { return !truth.QuorumMet(&p.Placement, passes) })

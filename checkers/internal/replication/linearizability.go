@@ -153,7 +153,12 @@ func (l *Linearizability) Verdict(end sim.End) sim.Verdict {
 		reads, overlaps, returned = reads+len(l.reads[at]), overlaps+n, returned+of
 		afterCrash += l.readsAfterBeaconCrash(at.space, history)
 		l.Checked += len(history)
-		switch result, info := linearize(history, maxSteps); result {
+		result, info := linearize(history, maxSteps)
+		if result == porcupine.Illegal {
+			history = l.withoutReadsAfterLoss(at.space, history)
+			result, info = linearize(history, maxSteps)
+		}
+		switch result {
 		case porcupine.Ok:
 			l.props.growOnlySet.CheckN(len(history))
 		case porcupine.Unknown:
@@ -200,6 +205,19 @@ func (l *Linearizability) history(writes []*model.Operation, reads []quorumRead)
 	}
 	slices.SortStableFunc(history, func(a, b *access) int { return cmp.Compare(a.call, b.call) })
 	return history, ids
+}
+
+// withoutReadsAfterLoss drops, and counts as skipped, the reads that returned after a whole quorum had lost what it knew of the
+// element. Those beacons cannot find out what they lack, and the hosts that have it may be away, so they serve what they have.
+func (l *Linearizability) withoutReadsAfterLoss(space decode.Key, history []*access) []*access {
+	first := history[0].call
+	return slices.DeleteFunc(history, func(a *access) bool {
+		followsLoss := a.read && l.History.QuorumLostContents(space, first, a.returned)
+		if followsLoss {
+			l.props.growOnlySet.Skip(model.SkipQuorumLost)
+		}
+		return followsLoss
+	})
 }
 
 // readsAfterBeaconCrash counts the reads that returned while a beacon was down that had crashed during a write to their

@@ -1,6 +1,5 @@
-# After a forced move to a single beacon, whose disk then loses records, the accesses to one element have no valid order
-# (linearizability/grow-only-set). It is not known yet whether the node or the checker is wrong. The plan also guards
-# convergence/file-fetch-served, since a holder sends its chunks 12 s apart, so return it to slow-plans once it passes.
+# A lossy link makes a holder keep to a sixth of a low rate for files, so its chunks are 12 s apart. A fetch from it must not give up
+# after 10 s (convergence/file-fetch-served).
 lgos-sim-plan: 1
 seed: 1015373337452021
 nodes: 18

@@ -190,7 +190,7 @@ func (c *Checker) checkMemberMayWrite(s *spaceAtEnd, w *roomWrite) {
 	switch {
 	case w.DenialCode != step.DenyPrivate:
 		p.Check()
-	case w.room.contested || c.mayBeRemoved(s, w):
+	case w.room.contested || c.mayBeRemoved(s, w) || c.isLeaving(s, w):
 		p.Skip("the user may have been removed")
 	case s.MayLoseRights(w.Identity) || s.MayLoseRights(w.room.creator()) || c.mayLoseAddition(s, w):
 		p.Skip("rights may have changed")

@@ -146,6 +146,19 @@ func (c *Checker) mayBeRemoved(s *spaceAtEnd, w *roomWrite) bool {
 	return s.MayBeRevoked(s.authz.UserOf(w.Identity), w.RepliedAt) || slices.ContainsFunc(w.room.changes, mayEndMembership)
 }
 
+// isLeaving reports whether the user of a write had asked its tab to leave the room, which was still being saved. The tab may crash
+// before that, so the room's changes need not show it.
+func (c *Checker) isLeaving(s *spaceAtEnd, w *roomWrite) bool {
+	return slices.ContainsFunc(w.Pending, func(o *model.Operation) bool {
+		r := c.History.RequestOf(o)
+		if r == nil || r.Kind != "remove_room_member" {
+			return false
+		}
+		fields := apps.As[apps.Values](r.Body)
+		return fields.Element("room") == w.room.id && s.ActsFor(w.Identity, fields.Identity("user"), truth.Forever) != model.No
+	})
+}
+
 // mayLoseAddition reports whether the user of a write may have been shown as a member by an addition that was invalidated later.
 func (c *Checker) mayLoseAddition(s *spaceAtEnd, w *roomWrite) bool {
 	return slices.ContainsFunc(w.room.changes, func(x roomChange) bool {

@@ -26,14 +26,9 @@ type queuedWrite struct {
 
 // mustQueue reports whether a request has to wait. No write overtakes one that waits.
 func (n *Node) mustQueue(route *module.Route, r module.Request) bool {
-	if (changesRoles(r) || changesDelegations(r)) && n.isBecomingDevice(r) {
-		return true
-	}
-	if changesRoles(r) {
-		return n.awaitsResignation(r) || n.awaitsSweep(r) || n.hasQueued(changesDelegations)
-	}
-	if changesDelegations(r) {
-		return n.rights.RevivesRevocation(r.Log, n.keys.Identity(), n.journal.Pending(r.Log)) || n.hasQueued(changesDelegations)
+	if isChangeOfRights(r) {
+		followsAnother := slices.ContainsFunc(n.writeQueue, func(w queuedWrite) bool { return isChangeOfRights(w.Request) })
+		return followsAnother || n.awaitsLossOfRights(r) || n.awaitsSweep(r)
 	}
 	if n.cfg.Kernel.Schema < kit.PromiseSchema || !route.Module.IsWrite(r.Name) {
 		return false
@@ -41,32 +36,26 @@ func (n *Node) mustQueue(route *module.Route, r module.Request) bool {
 	return len(n.writeQueue) > 0 || n.dependsOnPending(r)
 }
 
-func changesRoles(r module.Request) bool {
-	return r.Name == "grant" || r.Name == "revoke" || r.Name == "demote"
+func isChangeOfRights(r module.Request) bool {
+	switch r.Name {
+	case "grant", "revoke", "demote", "delegate", "recall", "narrow":
+		return true
+	}
+	return false
 }
 
-func changesDelegations(r module.Request) bool {
-	return r.Name == "delegate" || r.Name == "recall" || r.Name == "narrow"
-}
-
-func (n *Node) hasQueued(matches func(module.Request) bool) bool {
-	return slices.ContainsFunc(n.writeQueue, func(w queuedWrite) bool { return matches(w.Request) })
-}
-
-// isBecomingDevice reports whether the acceptance of a link is being committed. It ends the rights that other users have delegated.
-func (n *Node) isBecomingDevice(r module.Request) bool {
-	return slices.ContainsFunc(n.journal.Pending(r.Log), func(o *op.Operation) bool { return o.Kind == op.RightsAccept })
-}
-
-// awaitsResignation reports whether a change of roles has to wait for the user's resignation, which leaves an admin's rights, or
-// behind another such change.
-func (n *Node) awaitsResignation(r module.Request) bool {
-	resigns := func(o *op.Operation) bool { return o.Kind == op.RightsRevoke && op.Resigns(o.Args) }
-	return slices.ContainsFunc(n.journal.Pending(r.Log), resigns) || n.hasQueued(changesRoles)
+// awaitsLossOfRights reports whether a request changes rights while an operation that may take some away is being committed. Whether
+// the change is then allowed depends on the whole algorithm of rights, which sees only committed operations. A wrong guess would
+// either deny a valid request, or sign an operation that every replica refuses.
+func (n *Node) awaitsLossOfRights(r module.Request) bool {
+	mayTakeRights := func(o *op.Operation) bool {
+		return o.IsRights() && o.Kind != op.RightsGrant && o.Kind != op.RightsDelegate
+	}
+	return isChangeOfRights(r) && slices.ContainsFunc(n.journal.Pending(r.Log), mayTakeRights)
 }
 
 func (n *Node) dependsOnPending(r module.Request) bool {
-	if n.awaitsSweep(r) {
+	if n.awaitsSweep(r) || n.awaitsLossOfRights(r) {
 		return true
 	}
 	pending := n.journal.Pending(r.Log)

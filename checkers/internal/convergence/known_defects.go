@@ -50,6 +50,8 @@ func (v *requestValidator) defectOfWriteOnDenial(r *model.Request) *truth.KnownG
 		return cmp.Or(v.GapFor(r, truth.ResignsPastQuota), v.History.DefectWhileResigning(r))
 	case r.DenialCode == step.DenyStorage && v.History.IsLinkingDuring(r):
 		return v.GapFor(r, truth.SignsWhileLinking)
+	case r.DenialCode == step.DenyStorage && r.Kind == "grant" && v.History.IsDemotingDuring(r):
+		return cmp.Or(v.History.DefectWhileResigning(r), v.GapFor(r, truth.AppointsWhileDemoting))
 	case r.DenialCode == step.DenyStorage:
 		return v.History.DefectWhileResigning(r)
 	case r.DenialCode == step.DenyRights && r.Kind == "create_room" && v.History.SpaceByID[r.Space].Quota > 0:

@@ -82,6 +82,11 @@ func (b *History) IsLinkingDuring(denied *Request) bool {
 	return b.isPendingDuring(denied, func(r *Request) bool { return r.Kind == "accept_link" && r != denied && r.Signed != nil })
 }
 
+// IsDemotingDuring reports whether a demotion was pending in a denied request's tab when that was decided.
+func (b *History) IsDemotingDuring(denied *Request) bool {
+	return b.isPendingDuring(denied, func(r *Request) bool { return r.Kind == "demote" && r != denied && r.Signed != nil })
+}
+
 func (b *History) isPendingDuring(denied *Request, matches func(*Request) bool) bool {
 	decidedAt := denied.RepliedAt
 	if denied.Signed != nil {

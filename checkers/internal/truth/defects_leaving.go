@@ -14,6 +14,8 @@ const (
 	DeniesDelegations    Gap = "denies-delegations"
 	EndlessImports       Gap = "endless-imports"
 	SignsWhileLinking    Gap = "signs-while-linking"
+
+	AppointsWhileDemoting Gap = "appoints-while-demoting"
 )
 
 func defectsOfLeaving() []KnownGap {
@@ -83,6 +85,11 @@ func defectsOfLeaving() []KnownGap {
 			What:       "signs an operation that the link which it is saving forbids, and then denies it for lack of storage",
 			Properties: []string{"convergence/no-write-on-denial"},
 			Instead:    "No replica applies the operation.",
+		}, KnownGap{
+			Gap: AppointsWhileDemoting, Build: build, FixedIn: "after " + released.V06,
+			What:       "signs an appointment that the demotion which it is saving forbids, and then denies it for lack of storage",
+			Properties: []string{"convergence/no-write-on-denial"},
+			Instead:    "No replica applies the appointment.",
 		})
 	}
 	return rows

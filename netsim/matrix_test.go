@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 )
 
 func TestReadMatrix(t *testing.T) {
@@ -100,12 +102,8 @@ func TestReadMatrixFiles(t *testing.T) {
 
 // dataFiles returns the measured matrices if they are present, and otherwise two generated ones that resemble them.
 func dataFiles(t *testing.T) (files map[string][]byte, drawn bool) {
-	dir, set := os.LookupEnv("LGOS_DATA")
-	if !set {
-		dir = "../../shared/data"
-	}
 	files = map[string][]byte{}
-	if _, err := os.Stat(dir); err == nil || set {
+	if dir, provided := datasets.Folder(); provided {
 		names, err := filepath.Glob(filepath.Join(dir, "latency", "*.gz"))
 		if err != nil || len(names) == 0 {
 			t.Fatalf("no matrices in %s: %v", dir, err)
@@ -119,7 +117,7 @@ func dataFiles(t *testing.T) (files map[string][]byte, drawn bool) {
 		}
 		return files, false
 	}
-	t.Log("no measured matrices here (LGOS_DATA): drawn ones are read instead")
+	t.Log("no data sets: generated matrices are read instead")
 	for name, p := range map[string]struct {
 		sites int
 		pairs *Pairs

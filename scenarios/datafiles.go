@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -54,17 +55,8 @@ func resolveData(name, file, fallback string) string {
 
 // dataDir returns the directory of third-party data sets.
 func dataDir() string {
-	if d := os.Getenv("LGOS_DATA"); d != "" {
-		return d
-	}
-	for dir := "."; ; dir = filepath.Join("..", dir) {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
-			return filepath.Join(dir, "..", "shared", "data")
-		}
-		if abs, err := filepath.Abs(dir); err != nil || abs == filepath.Dir(abs) {
-			return filepath.Join("..", "shared", "data")
-		}
-	}
+	dir, _ := datasets.Folder()
+	return dir
 }
 
 func exists(file string) bool {

@@ -1,7 +1,6 @@
 package models
 
 import (
-	"cmp"
 	"encoding/json"
 	"math"
 	"os"
@@ -11,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 	"github.com/lifegraph-os/lgos-sim/internal/models/wav"
 )
@@ -112,10 +112,9 @@ func TestAnswersMatchPython(t *testing.T) {
 
 // russianSpeech returns the clip that large.py translated. It is another project's file, so it is not in the repository.
 func russianSpeech(t testing.TB) wav.Sound {
-	data := cmp.Or(os.Getenv("LGOS_DATA"), "../../../shared/data")
-	_, err := os.Stat(data)
-	if err != nil && os.Getenv("LGOS_DATA") == "" {
-		t.Skip("no LGOS_DATA: TestSpeechIsUnderstood checks Whisper with the project's own speech")
+	data, provided := datasets.Folder()
+	if !provided {
+		t.Skip("no data sets: TestSpeechIsUnderstood checks Whisper with the project's own speech")
 	}
 	file, err := os.ReadFile(filepath.Join(data, "speech", "ru.wav"))
 	if err != nil {

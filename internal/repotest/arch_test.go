@@ -116,6 +116,7 @@ func table() []row {
 		{"internal/models/modelstore/fetch", "it runs before the command is built", []string{"internal/models/modelstore", "internal/text/meter"}},
 		{"internal/models", "it runs jobs and knows no simulator", []string{"gpu", "internal/models/modelstore", "internal/input/textfile", "internal/models/wav"}},
 		{"internal/input/bounded", "whatever reads a user's file uses it", nil},
+		{anyTestMay, "the tests of every layer use it", nil},
 		{"internal/models/wav", "it knows a file format alone", nil},
 		{"internal/run/sigcache", "nodes and checkers share it, so it knows neither", nil},
 		{"internal/fold", "the node, the agents and the checkers compare texts by it", nil},
@@ -145,6 +146,9 @@ func table() []row {
 	}
 	return append(rows, checkerRows()...)
 }
+
+// anyTestMay is the package that every test may import. It finds the third-party data sets, and imports nothing of ours.
+const anyTestMay = "internal/input/datasets"
 
 // testsMay lists what tests may import beyond their package's row.
 var testsMay = []row{
@@ -364,6 +368,9 @@ func importsOf(file string, text []byte) (found []breach) {
 			found = append(found, groupBreaches(file, folder, target)...)
 		}
 		allowed := r.may
+		if test {
+			allowed = append(slices.Clone(allowed), anyTestMay)
+		}
 		if extra, ok := rowOf(testsMay, folder); ok && test {
 			allowed = append(slices.Clone(allowed), extra.may...)
 		}

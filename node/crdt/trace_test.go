@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/node/crdt/spec"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -35,17 +36,13 @@ func (p *patchJSON) UnmarshalJSON(b []byte) error {
 	return json.Unmarshal(b, &[]any{&p.Pos, &p.Del, &p.Insert})
 }
 
-// openData opens a file in the data folder: LGOS_DATA, or ../shared/data next to the project. If neither exists, it
-// logs that and returns nil, and the caller uses generated histories. Otherwise the file must exist.
+// openData opens one of the data sets. If the user has provided none, it logs that and returns nil, and the caller uses
+// generated histories.
 func openData(t testing.TB, file string) *json.Decoder {
-	dir := os.Getenv("LGOS_DATA")
-	if dir == "" {
-		shared := filepath.Join("..", "..", "..", "shared")
-		if _, err := os.Stat(shared); err != nil {
-			t.Logf("no LGOS_DATA and no %s: %s is not looked at, generated histories are", shared, file)
-			return nil
-		}
-		dir = filepath.Join(shared, "data")
+	dir, provided := datasets.Folder()
+	if !provided {
+		t.Logf("no data sets: generated histories stand in for %s", file)
+		return nil
 	}
 	f, err := os.Open(filepath.Join(dir, file))
 	if err != nil {

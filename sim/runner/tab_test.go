@@ -2,7 +2,6 @@ package runner
 
 import (
 	"bytes"
-	"cmp"
 	"compress/zlib"
 	"crypto/sha256"
 	"fmt"
@@ -19,6 +18,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/samples"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
@@ -80,7 +80,8 @@ func testTabFiles(b *tab) {
 	check("a damaged PDF", []byte("%PDF-1.4\nnothing\n%%EOF"), ingest.Damaged)
 	check("a scan", samples.PDFOf(samples.Picture), ingest.Scan)
 	// The tests of package parsers fail if the data folder is there but has no documents.
-	documents, _ := filepath.Glob(filepath.Join(cmp.Or(os.Getenv("LGOS_DATA"), "../../../shared/data"), "documents", "*.*"))
+	data, _ := datasets.Folder()
+	documents, _ := filepath.Glob(filepath.Join(data, "documents", "*.*"))
 	b.Logf("the data folder has %d documents", len(documents))
 	for _, name := range documents {
 		file, err := os.ReadFile(name)

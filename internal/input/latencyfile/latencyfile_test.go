@@ -14,6 +14,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
@@ -207,13 +208,10 @@ func TestAgreesWithReadMatrix(t *testing.T) {
 }
 
 func TestPublishedFiles(t *testing.T) {
-	dir, required := os.LookupEnv("LGOS_DATA")
-	if !required {
-		dir = filepath.Join("..", "..", "..", "..", "shared", "data")
-		if _, err := os.Stat(dir); err != nil {
-			t.Log("no LGOS_DATA: only the project's own samples of these forms are read")
-			return
-		}
+	dir, provided := datasets.Folder()
+	if !provided {
+		t.Log("no data sets: only the project's own samples of these forms are read")
+		return
 	}
 	for _, c := range []struct {
 		file, times, from, to string

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/samples"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
@@ -32,12 +33,14 @@ func readerFiles(t *testing.T) (files []string) {
 		}
 		files = append(files, written)
 	}
-	data, _ := filepath.Abs(cmp.Or(os.Getenv("LGOS_DATA"), root+"/../shared/data"))
+	data, provided := datasets.Folder()
+	data, _ = filepath.Abs(data)
 	others, _ := filepath.Glob(filepath.Join(data, "documents", "*.*"))
-	if _, err := os.Stat(root + "/../shared"); len(others) == 0 && (err == nil || os.Getenv("LGOS_DATA") != "") {
+	switch {
+	case !provided:
+		t.Log("no data sets: only the project's own samples are compared")
+	case len(others) == 0:
 		t.Fatalf("%s/documents has no files", data)
-	} else if len(others) == 0 {
-		t.Log("no LGOS_DATA: only the project's own samples are compared")
 	}
 	files = append(files, others...)
 	if os.Getenv("BROWSER") == "off" {

@@ -1,11 +1,10 @@
 package browsertest
 
 import (
-	"cmp"
-	"os"
 	"path/filepath"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
@@ -34,10 +33,10 @@ func TestTranslatedCall(t *testing.T) {
 	if code != 0 {
 		t.Fatal(out)
 	}
-	clip, words := filepath.Join(cmp.Or(os.Getenv("LGOS_DATA"), root+"/../shared/data"), "speech", "ru.wav"), `\bguys\b.*\bshould\b`
-	_, err = os.Stat(clip)
-	if err != nil && os.Getenv("LGOS_DATA") == "" {
-		t.Log("no LGOS_DATA: the project's own clip, which is in English, stands in for the Russian one")
+	data, provided := datasets.Folder()
+	clip, words := filepath.Join(data, "speech", "ru.wav"), `\bguys\b.*\bshould\b`
+	if !provided {
+		t.Log("no data sets: the project's own clip, which is in English, stands in for the Russian one")
 		clip, words = root+"/scenarios/workload/calls_clip.wav", "ready for review"
 	}
 	clip, err = filepath.Abs(clip)

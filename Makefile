@@ -8,7 +8,8 @@ HISTORIES ?= 1000000
 FUZZ  ?= 60s
 SAMPLE ?= 200
 SYSTEMS = linux-arm64 darwin-arm64 windows-amd64
-DATA  = $(or $(LGOS_DATA),../shared/data)
+# As in internal/input/datasets.
+DATA  = $(or $(LGOS_DATA),$(wildcard third_party/data),$(wildcard ../shared/data),third_party/data)
 
 # Without paths in the compiled packages, every checkout and every copy that a test builds share Go's build cache. Without
 # debug information, they compile and link faster. Commands that compile the node repeat these flags; see internal/source/gobuild.
@@ -19,47 +20,56 @@ export GOFLAGS := $(filter-out $(FAST_FLAGS),$(shell go env GOFLAGS)) $(FAST_FLA
 unexport GIT_DIR GIT_COMMON_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_PREFIX
 export GIT_OPTIONAL_LOCKS := 0
 
-.PHONY: help run live web external compare quick test test-all transcripts check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) sweep twice soak mutants coverage operators fuzz bench report setup build lean clean
+.PHONY: help run live web external compare quick test test-all transcripts check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) digests sweep twice soak mutants coverage operators fuzz bench report setup build lean clean
 
-help: ## list the targets
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{ printf "  make %-11s %s\n", $$1, $$2 }'
-	@echo '  GPU=off leaves out what needs a Vulkan driver or ONNX Runtime, and BROWSER=off what needs Chromium'
-	@echo '  DEBUG=1 builds the command for a debugger'
+# It lists each target that has a comment with two hash signs, under the title that precedes it.
+help:
+	@awk -F ':.*## ' '/^##@ / { printf "%s%s:\n", gap, substr($$0, 5); gap = "\n" } \
+		/^[a-z-]+:.*## / { printf "  make %-11s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@printf '\nVariables:\n'
+	@printf '  %-16s %s\n' GPU=off 'leave out what needs a Vulkan driver or ONNX Runtime' \
+		BROWSER=off 'leave out what needs Chromium' DEBUG=1 'build the command for a debugger'
 
-run: ## simulate all-at-once at NODES=1000 and leave a report in results/runs/latest
+##@ Run
+
+run: ## simulate all-at-once at NODES=1000, and leave a report in results/runs/latest
 	@scripts/setup.sh --soft
 	@$(MAKE) --no-print-directory --silent build
 	@$(SIM) run all-at-once --nodes $(NODES) --workers 2 --device auto --out results/runs/latest
 
-live: build web ## serve an encrypted space on loopback, and print the link that founds it (ARGS='--gun' adds flags)
+report: ## print the path of that report, and open it if there is a desktop
+	@[ -e results/runs/latest/report.html ] || { echo 'no report yet: make run'; exit 2; }
+	@echo results/runs/latest/report.html
+	@if [ "$$(uname -s)" = Darwin ]; then open results/runs/latest/report.html; \
+	elif [ "$${DISPLAY:-}$${WAYLAND_DISPLAY:-}" ]; then xdg-open results/runs/latest/report.html; fi
+
+live: build web ## serve an encrypted space, and print its link (ARGS='--gun' adds flags)
 	@scripts/live.sh $(ARGS)
 
-web: ## build the page and the node for a browser into bin/web
-	@scripts/web.sh
-
-external: ## build the adapter for JavaScript nodes, and the GUN and Yjs examples in scenarios/examples/external
-	@scripts/external.sh
-
-compare: build external ## run one workload with the same faults on LGOS, GUN and Yjs, without and with clock jumps
+compare: build external ## run one workload with the same faults on LGOS, GUN and Yjs
 	cd scenarios/examples/external && for scenario in compare.yaml compare-clocks.yaml; do $(CURDIR)/$(SIM) compare $$scenario gun.yaml yjs.yaml --seeds 1..3 --allow-exec || exit; echo; done
+
+bench: build ## run every benchmark, and compare with other libraries
+	@mkdir -p results/runs
+	cd sim/bench && go test -count=1 -run 'TestPeers$$' -v . -args -hosts 1000,10000 -rows $(CURDIR)/results/runs/bench-peers.json
+	$(SIM) bench engine --workers 1,2 --peers results/runs/bench-peers.json --json results/runs/bench-engine.json
+	$(SIM) bench engine --workers 1,2 --load nodes --hosts $(NODES)
+	scripts/peers.sh
+	$(SIM) bench crdt --node --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
+	go test -run - -bench 'Join|Reopen|Words|Values' ./node ./node/graph
+	$(SIM) bench gossip --json results/runs/bench-gossip.json --plot results/runs/bench-gossip.html
+	go test -run - -bench BesideLibp2p -benchtime 3x -timeout 1h ./scenarios/bench
+	$(SIM) bench gpu --json results/runs/bench-gpu.json --plot results/runs/bench-gpu.html
+	$(SIM) bench tasks --json results/runs/bench-tasks.json --plot results/runs/bench-tasks.html
+	$(SIM) bench tasks --overhead $(NODES)
+
+##@ Build
+
+setup: ## install Vulkan, ONNX Runtime, the embedding model and Chromium, or print how
+	@scripts/setup.sh
 
 # The compiler then spends less time on collecting garbage.
 build lean web dist quick test test-all transcripts mutants: export GOGC ?= 400
-
-quick: ## for use while editing, about 2 minutes: gofmt, eight scenarios, and the unit tests of the node, checkers and engine
-	@scripts/test.sh quick
-
-test: ## what CI runs, the same on every commit, in about 21 minutes on 2 slow cores (STAGES='lint unit' picks some)
-	@scripts/test.sh short
-
-test-all: ## make test with the slow tests, every digest, every build, every mutant and the race detector (RESUME=1 continues)
-	@scripts/test.sh all
-
-# internal/testkit/transcript tests that no package is missing here, and lists those that are left alone.
-transcripts: ## after a change of the node: rewrite the tests' transcripts and the generated reference pages
-	go test -vet=off -run '^Test(Stories|Broadcast|Transcripts)$$' ./node ./node/compute ./node/gossip ./node/journal ./node/rights ./sim ./scenarios/explain -rewrite
-	go test -vet=off -run 'PropertyTables|FeatureTable' ./checkers ./checkers/internal/apps/all -update-docs
-	go test -vet=off -run GeneratedFilesAreCurrent ./scenarios/internal/refgen -update
 
 # The commit is stamped here too, for go build leaves it out under -buildvcs=false.
 STAMP = $(shell c=$$(git rev-parse HEAD 2>/dev/null) && { [ -z "$$(GIT_OPTIONAL_LOCKS=0 git status --porcelain)" ] || c=$$c-dirty; echo $$c; })
@@ -74,28 +84,14 @@ BUILD_FLAGS += -ldflags '$(STRIP) -X github.com/lifegraph-os/lgos-sim/scenarios.
 build: ## build bin/lgos-sim
 	@scripts/build.sh $(SIM) $(BUILD_FLAGS)
 
-lean: ## after an edit of the node: build bin/lgos-sim-lean, which runs, replays and explains on the CPU
+lean: ## build bin/lgos-sim-lean, which is quicker to build and only runs and debugs
 	@scripts/build.sh $(SIM)-lean -tags lean,nogpu $(BUILD_FLAGS)
 
-setup: ## install a Vulkan driver, ONNX Runtime, the embedding model, Chromium, playwright-core and axe-core, or print how
-	@scripts/setup.sh
+web: ## build the page and the node for a browser into bin/web
+	@scripts/web.sh
 
-# The packages with files that only a build for a browser compiles.
-TAB_PACKAGES = ./node/browser/wasm ./sim/runner ./sim/runner/tab ./internal/jobs/sandbox ./internal/jobs/worker
-
-check-format:
-	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }
-
-check: check-format ## gofmt, vet and staticcheck, also of the code for a browser; tsc and ESLint
-	go vet ./...
-	go tool staticcheck ./...
-	GOOS=js GOARCH=wasm go vet -tags tab,lean $(TAB_PACKAGES)
-	staticcheck=$$(go tool -n staticcheck) && GOOS=js GOARCH=wasm $$staticcheck -tags tab,lean -tests=false $(TAB_PACKAGES)
-	[ "$(BROWSER)" = off ] || scripts/web.sh check
-
-# The peers' benchmarks are a module of their own, with large dependencies.
-check-bench:
-	staticcheck=$$(go tool -n staticcheck) && cd sim/bench && go vet -tags libp2p ./... && $$staticcheck -tags libp2p ./...
+external: ## build the adapter for JavaScript nodes, and the GUN and Yjs examples
+	@scripts/external.sh
 
 dist: ## pack the command and ONNX Runtime into an archive in dist/
 	@scripts/dist.sh
@@ -115,13 +111,55 @@ $(SYSTEMS:%=cross-%):
 cross-nocgo:
 	CGO_ENABLED=0 go build ./...
 
-sweep: build ## run every scenario at 60 nodes on both engines: the digests must agree and the outcomes be as expected
+clean: ## remove what was built, not what setup installed
+	rm -rf bin dist results/runs
+
+##@ Test
+
+quick: ## while editing: gofmt, eight scenarios, and the main unit tests
+	@scripts/test.sh quick
+
+test: ## what CI runs on every commit (STAGES='lint unit' picks some stages)
+	@scripts/test.sh short
+
+test-all: ## make test with the slow tests, and every build and mutant (RESUME=1 continues)
+	@scripts/test.sh all
+
+# The packages with files that only a build for a browser compiles.
+TAB_PACKAGES = ./node/browser/wasm ./sim/runner ./sim/runner/tab ./internal/jobs/sandbox ./internal/jobs/worker
+
+check-format:
+	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }
+
+check: check-format ## gofmt, vet and staticcheck, also of the code for a browser; tsc and ESLint
+	go vet ./...
+	go tool staticcheck ./...
+	GOOS=js GOARCH=wasm go vet -tags tab,lean $(TAB_PACKAGES)
+	staticcheck=$$(go tool -n staticcheck) && GOOS=js GOARCH=wasm $$staticcheck -tags tab,lean -tests=false $(TAB_PACKAGES)
+	[ "$(BROWSER)" = off ] || scripts/web.sh check
+
+# The other libraries' benchmarks are a module of their own, with large dependencies.
+check-bench:
+	staticcheck=$$(go tool -n staticcheck) && cd sim/bench && go vet -tags libp2p ./... && $$staticcheck -tags libp2p ./...
+
+# internal/testkit/transcript tests that no package is missing here, and lists those that are left alone.
+transcripts: ## after a change of the node: rewrite the tests' transcripts and generated pages
+	go test -vet=off -run '^Test(Stories|Broadcast|Transcripts)$$' ./node ./node/compute ./node/gossip ./node/journal ./node/rights ./sim ./scenarios/explain -rewrite
+	go test -vet=off -run 'PropertyTables|FeatureTable' ./checkers ./checkers/internal/apps/all -update-docs
+	go test -vet=off -run GeneratedFilesAreCurrent ./scenarios/internal/refgen -update
+
+##@ Test in depth
+
+digests: build ## run every scenario on both engines, and compare the digests
 	scripts/each.sh twice 60 --seed 1 --judge
 
-twice: build ## one scenario in two processes: the same digest (NAME=partition-heal)
+# The released name of digests.
+sweep: digests
+
+twice: build ## run one scenario in two processes, and compare the digests (NAME=partition-heal)
 	$(SIM) twice $(or $(NAME),partition-heal) --nodes $(NODES) --seed 7
 
-soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated ones, one digest from every build at NODES=1000, property tests at CHECKS=5000, rights on HISTORIES=1000000, every mutant
+soak: build ## many more seeds, generated scenarios and property tests, and every mutant
 	go test -v -timeout 2h ./scenarios/determinism -args -nodes $(NODES)
 	scripts/each.sh run 60 --seeds $(SEEDS) --out results/runs/each
 	go test -timeout 2h ./scenarios/tests -run 'TestPortable$$'
@@ -131,38 +169,15 @@ soak: build ## every scenario at 60 nodes over SEEDS=1..50, DRAWS=200 generated 
 	go test -count=1 -timeout 2h $$(git grep -l pgregory.net/rapid -- 'node/*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|') -rapid.checks=$(CHECKS)
 	scripts/mutants.sh 0/1
 
-mutants: build ## build every mutant; the checker named in its file must catch it (SHARE=n: every n-th)
+mutants: build ## check that each mutant is caught by its checker (SHARE=n: every n-th)
 	scripts/mutants.sh 0/$(or $(SHARE),1)
 
-coverage: ## what all scenarios, and generated runs alone, reach of the node; a package under 80 percent fails
+coverage: ## measure how much of the node's code the scenarios and generated runs reach
 	scripts/coverage.sh 80 --seeds 1..2
 
-operators: build ## make SAMPLE=200 random edits in each package of the node; tests or scenarios must catch most
+operators: build ## check that tests catch most of SAMPLE=200 random edits in each node package
 	$(SIM) mutants --auto node/op node/crdt node/journal node/rights --sample $(SAMPLE) --score 85 --explained checkers/mutants/auto/equivalent.yaml
 	$(SIM) mutants --auto node node/wire node/graph node/overlay node/gossip node/replica node/kernel node/compute node/app/chat node/internal/module node/internal/consent $(wildcard node/internal/api/*) --sample $(SAMPLE) --score 75 --explained checkers/mutants/auto/equivalent.yaml
 
-fuzz: ## every fuzz target for FUZZ=60s (ONLY=REGEXP picks some)
+fuzz: ## run every fuzz target for FUZZ=60s (ONLY=REGEXP picks some)
 	scripts/fuzz.sh $(FUZZ) '$(ONLY)'
-
-bench: build ## run every benchmark, beside the peers
-	@mkdir -p results/runs
-	cd sim/bench && go test -count=1 -run 'TestPeers$$' -v . -args -hosts 1000,10000 -rows $(CURDIR)/results/runs/bench-peers.json
-	$(SIM) bench engine --workers 1,2 --peers results/runs/bench-peers.json --json results/runs/bench-engine.json
-	$(SIM) bench engine --workers 1,2 --load nodes --hosts $(NODES)
-	scripts/peers.sh
-	$(SIM) bench crdt --node --json results/runs/bench-crdt.json --peers third_party/crdt-peers $(foreach f,$(wildcard $(DATA)/seph-blog1.json.gz $(DATA)/friendsforever.json.gz),--trace $f) $(foreach f,$(wildcard $(DATA)/conformance.json.gz),--conformance $f)
-	go test -run - -bench 'Join|Reopen|Words|Values' ./node ./node/graph
-	$(SIM) bench gossip --json results/runs/bench-gossip.json --plot results/runs/bench-gossip.html
-	go test -run - -bench BesideLibp2p -benchtime 3x -timeout 1h ./scenarios/bench
-	$(SIM) bench gpu --json results/runs/bench-gpu.json --plot results/runs/bench-gpu.html
-	$(SIM) bench tasks --json results/runs/bench-tasks.json --plot results/runs/bench-tasks.html
-	$(SIM) bench tasks --overhead $(NODES)
-
-report: ## say where the last report is, and open it where there is a desktop
-	@[ -e results/runs/latest/report.html ] || { echo 'no report yet: make run'; exit 2; }
-	@echo results/runs/latest/report.html
-	@if [ "$$(uname -s)" = Darwin ]; then open results/runs/latest/report.html; \
-	elif [ "$${DISPLAY:-}$${WAYLAND_DISPLAY:-}" ]; then xdg-open results/runs/latest/report.html; fi
-
-clean: ## remove what was built, not what setup installed
-	rm -rf bin dist results/runs

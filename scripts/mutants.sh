@@ -7,7 +7,7 @@
 # The first form runs the unchanged node at every seed that a mutant permits, and the next two at the seed that kills it.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-mutants=(bin/lgos-sim mutants checkers/mutants --against checkers/mutants/detections.json)
+mutants=(bin/lgos-sim mutants checkers/mutants --detections checkers/mutants/detections.json)
 harmless=(bin/lgos-sim mutants checkers/mutants/harmless --baseline=false)
 
 # mutants_of_part I N prints the names of a part's mutants.
@@ -36,7 +36,7 @@ case "${1:-}" in
   harmless) exec "${harmless[@]}" ;;
   *)
     code=0
-    "${mutants[@]}" --share "${1:-0/1}" || code=$?
+    "${mutants[@]}" --shard "${1:-0/1}" || code=$?
     "${harmless[@]}" || code=$?
     exit $code
     ;;

@@ -56,9 +56,19 @@ func TestSynonymsSetTheReleasedFlag(t *testing.T) {
 				t.Fatal(err)
 			}
 			f := cmd.Flag(released)
-			if !f.Changed || f.Value.String() != "7" || nameAsGiven(cmd, released) != synonym {
-				t.Errorf("%s --%s 07: want --%s given as 7, got %v, %s", name, synonym, released, f.Changed, f.Value)
+			want := "7"
+			if f.Value.Type() == "string" {
+				want = "07"
+			}
+			if !f.Changed || f.Value.String() != want || nameAsGiven(cmd, released) != synonym {
+				t.Errorf("%s --%s 07: want --%s given as %s, got %v, %s", name, synonym, released, want, f.Changed, f.Value)
 			}
 		}
+	}
+}
+
+func TestMutantsRefusesFlagsUnderTheNameGiven(t *testing.T) {
+	for _, flag := range []string{"--against", "--detections", "--share", "--shard"} {
+		expectCommand(t, "mutants --auto node/op "+flag+" 1/2", exitUsage, flag+" cannot be combined with --auto")
 	}
 }

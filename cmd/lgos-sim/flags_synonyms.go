@@ -11,6 +11,7 @@ var flagSynonyms = map[string]map[string]string{
 	"replay":  {"workers": "threads"},
 	"twice":   {"workers": "threads"},
 	"sweep":   {"repeat": "repeat-share", "seeds": "runs"},
+	"mutants": {"against": "detections", "share": "shard"},
 	"shrink":  {"tries": "max-runs"},
 	"explore": {"tries": "max-points"},
 	"explain": {"tries": "reruns"},

@@ -33,7 +33,7 @@ With --directed too, also treat each mutant as a commit, and count those that a 
 
 With --auto, generate mutants of the given packages (node/op …) instead, with the mutation operators
 of gremlins. A seeded sample of them is tested by the package's unit tests, then by scenarios.`,
-		Example: "  lgos-sim mutants checkers/mutants --share 3/13 --against checkers/mutants/detections.json\n" +
+		Example: "  lgos-sim mutants checkers/mutants --shard 3/13 --detections checkers/mutants/detections.json\n" +
 			"  lgos-sim mutants checkers/mutants --in node/launcher --generated 130 --score 80\n" +
 			"  lgos-sim mutants --auto node/op node/crdt --sample 200 --seed 1 --score 85",
 		Args: cobra.MinimumNArgs(1),
@@ -170,7 +170,7 @@ func checkMutantMode(cmd *cobra.Command, auto bool) error {
 	} {
 		i := slices.IndexFunc(rule.flags, cmd.Flags().Changed)
 		if rule.applies && i >= 0 {
-			return fmt.Errorf("--%s %s", rule.flags[i], rule.mistake)
+			return fmt.Errorf("--%s %s", nameAsGiven(cmd, rule.flags[i]), rule.mistake)
 		}
 	}
 	return nil

@@ -63,7 +63,7 @@ func TestMutantsScript(t *testing.T) {
 		"part 1/2": "--baseline-at-kill --only b\n",
 		"part 3/4": "has no mutants",
 		"part 1":   "usage:",
-		"0/1":      "detections.json --share 0/1\nlgos-sim mutants checkers/mutants/harmless",
+		"0/1":      "detections.json --shard 0/1\nlgos-sim mutants checkers/mutants/harmless",
 	} {
 		if out, _ := tree.shell("scripts/mutants.sh " + args); !strings.Contains(out, want) {
 			t.Errorf("mutants.sh %s: want %q, got\n%s", args, want, out)

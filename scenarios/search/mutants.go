@@ -155,7 +155,7 @@ func selectMutants(list []Mutant, opts Options) ([]Mutant, error) {
 	i, errA := strconv.ParseUint(a, 10, 32)
 	n, errB := strconv.ParseUint(b, 10, 32)
 	if !ok || errA != nil || errB != nil || n == 0 {
-		return nil, fmt.Errorf("share %q: write I/N, as in 3/8", opts.Share)
+		return nil, fmt.Errorf("shard %q: write I/N, as in 3/8", opts.Share)
 	}
 	var some []Mutant
 	for k := range list {

@@ -24,12 +24,16 @@ var classMeanings = map[sim.PropertyClass]string{
 	sim.Conformance: "A conformance property is a rule of today's protocol, which another correct protocol may break. A scenario can waive it.",
 }
 
-// describeCheck prints a checker or a property, as the topic says.
+// describeCheck prints a checker or a property, as the topic says. A failure begins with the id of a property, which users
+// take for a checker, so the topic checker accepts both.
 func (p *printer) describeCheck(topic, name string) error {
-	if topic == checkerTopic && p.checker(name) || topic == propertyTopic && p.property(name) {
+	if topic == checkerTopic && p.checker(name) {
 		return nil
 	}
-	if err := unknownPropertyOfChecker(name); topic == propertyTopic && err != nil {
+	if p.property(name) {
+		return nil
+	}
+	if err := unknownPropertyOfChecker(name); err != nil {
 		return err
 	}
 	hint := suggest.Hint(name, checkNames())

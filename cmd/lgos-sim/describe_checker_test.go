@@ -33,7 +33,8 @@ func TestDescribePrintsAPropertysExcusesAndFiles(t *testing.T) {
 	if strings.Contains(text, "convergence/outside-core") {
 		t.Errorf("it shows the excuse of another property:\n%s", text)
 	}
-	for _, args := range [][]string{{"acknowledged-writes"}, {"property", "acknowledged-writes"}, {"property", "Convergence/Acknowledged-Writes"}} {
+	for _, args := range [][]string{{"acknowledged-writes"}, {"property", "acknowledged-writes"}, {"property", "Convergence/Acknowledged-Writes"},
+		{"checker", "convergence/acknowledged-writes"}} {
 		if got := must(t, append([]string{"describe"}, args...)...); got != text {
 			t.Errorf("describe %v prints\n%s", args, got)
 		}
@@ -66,6 +67,7 @@ func TestDescribeSuggestsAProperty(t *testing.T) {
 	for args, want := range map[string]string{
 		"acknowleged-writes":             "did you mean convergence/acknowledged-writes?",
 		"property acknowleged-writes":    "did you mean convergence/acknowledged-writes?",
+		"checker finality/truthful-tme":  "did you mean finality/truthful-time?",
 		"finality/truthful-tme":          "did you mean finality/truthful-time?",
 		"durability/acknowledged-writes": "did you mean convergence/acknowledged-writes?",
 		"convergnce/acknowledged-writes": "did you mean convergence/acknowledged-writes?",

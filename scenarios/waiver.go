@@ -16,7 +16,7 @@ func vacuityWaiver(s *Scenario, v sim.Verdict) string {
 	i := slices.IndexFunc(s.Waive, func(w Waiver) bool { return w.Checker == v.Checker && w.Property == "" })
 	switch {
 	case i >= 0 && s.Waive[i].Why != "":
-		return s.Waive[i].Why
+		return spec.ShownReason(s.Waive[i])
 	case v.Outcome == sim.Vacuous:
 		return spec.MissingSubject(s, v.Checker)
 	}

@@ -52,6 +52,20 @@ func TestWaiverExcusesAConformanceProperty(t *testing.T) {
 	}
 }
 
+func TestWaiversOfAShrunkPlanDoNotReadAsFailures(t *testing.T) {
+	const stored = "shrunk to what makes durability fail"
+	s := Scenario{Waive: []Waiver{{Checker: "compute", Why: stored}, {Checker: "durability", Why: stored}, {Checker: "bounds", Why: "one host"}}}
+	for checker, want := range map[string]string{
+		"compute":    "the plan was shrunk for another checker",
+		"durability": "the plan was shrunk for a failure of this checker",
+		"bounds":     "one host",
+	} {
+		if got := vacuityWaiver(&s, sim.Verdict{Checker: checker, Outcome: sim.Vacuous}); got != want {
+			t.Errorf("%s: want %q, got %q", checker, want, got)
+		}
+	}
+}
+
 func TestBadPropertyWaivers(t *testing.T) {
 	for _, c := range []struct{ waiver, want string }{
 		{"{checker: signaling, property: faithful-forwarding, why: x}", "signaling/faithful-forwarding is a safety property"},

@@ -1,7 +1,6 @@
 package search
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -299,7 +298,7 @@ func (s *shrinker) withWaivers() *scenarios.PlanFile {
 	}
 	for _, v := range s.out.Record.Verdicts {
 		if v.Outcome != results.Pass {
-			q.Scenario.Waive = append(q.Scenario.Waive, scenarios.Waiver{Checker: v.Checker, Why: fmt.Sprintf("shrunk to what makes %s fail", s.kind.Checker)})
+			q.Scenario.Waive = append(q.Scenario.Waive, spec.ShrunkWaiver(v.Checker, s.kind.Checker))
 		}
 	}
 	return &q

@@ -104,16 +104,26 @@ func steepest(counts []int) (at int) {
 // Share returns the fraction of the reruns from At[i] that fail.
 func (l *Likelihood) Share(i int) float64 { return float64(l.Failed[i]) / float64(l.Tries) }
 
+// String says how the failure depends on timing, which another network seed changes.
 func (l *Likelihood) String() string {
-	n := len(l.At)
-	reruns := fmt.Sprintf("%s from each of %d points in time", plural.Count(l.Tries, "other network seed"), n)
-	if l.Rise > 0 && l.Share(l.Rise)-l.Share(l.Rise-1) < 0.5 {
-		return fmt.Sprintf("no point in time decides the failure; the share of failing reruns rises most between %s and %s, from %.0f %% to %.0f %% (%s)",
-			clock(l.At[l.Rise-1]), clock(l.At[l.Rise]), 100*l.Share(l.Rise-1), 100*l.Share(l.Rise), reruns)
+	failed, all := 0, l.Tries*len(l.At)
+	for _, n := range l.Failed {
+		failed += n
 	}
-	if l.Rise > 0 {
-		return fmt.Sprintf("the failure is mostly decided between %s and %s, where the share of failing reruns rises from %.0f %% to %.0f %% (%s)",
-			clock(l.At[l.Rise-1]), clock(l.At[l.Rise]), 100*l.Share(l.Rise-1), 100*l.Share(l.Rise), reruns)
+	reruns := fmt.Sprintf("%d of %s, with other network seeds from %s in time", failed, plural.Count(all, "rerun"), plural.Count(len(l.At), "point"))
+	switch {
+	case failed == all:
+		return fmt.Sprintf("fails at any timing (%s)", reruns)
+	case failed == 0:
+		return fmt.Sprintf("fails at no other timing (%s)", reruns)
+	case l.Rise == 0:
+		return fmt.Sprintf("fails at some timings (%s)", reruns)
 	}
-	return fmt.Sprintf("no point in time decides the failure (%s)", reruns)
+	before, after := l.Rise-1, l.Rise
+	rise := fmt.Sprintf("%.0f %% of the reruns fail if the timing changes at %s, but %.0f %% if it changes at %s",
+		100*l.Share(after), clock(l.At[after]), 100*l.Share(before), clock(l.At[before]))
+	if isDecisive := 2*(l.Failed[after]-l.Failed[before]) >= l.Tries; isDecisive {
+		return fmt.Sprintf("likely to fail from %s on: %s (%s each)", clock(l.At[after]), rise, plural.Count(l.Tries, "other network seed"))
+	}
+	return fmt.Sprintf("fails at some timings (%s); the steepest rise is small: %s", reruns, rise)
 }

@@ -246,7 +246,13 @@ func TestSteepestRise(t *testing.T) {
 		failed []int
 		want   int
 		says   string
-	}{{[]int{0, 1, 4, 5}, 2, "between 1.000000s and 2.000000s, where the share of failing reruns rises from 20 % to 80 %"}, {[]int{0, 0, 1, 1}, 2, "no point in time decides"}, {[]int{5, 5, 5, 5}, 0, "no point in time decides"}, {[]int{2, 1, 1, 0}, 0, "no point in time decides"}} {
+	}{
+		{[]int{0, 1, 4, 5}, 2, "likely to fail from 2.000000s on: 80 % of the reruns fail if the timing changes at 2.000000s, but 20 % if it changes at 1.000000s"},
+		{[]int{0, 0, 1, 1}, 2, "fails at some timings (2 of 20 reruns, with other network seeds from 4 points in time); the steepest rise is small: 20 %"},
+		{[]int{5, 5, 5, 5}, 0, "fails at any timing (20 of 20 reruns"},
+		{[]int{2, 1, 1, 0}, 0, "fails at some timings (4 of 20 reruns"},
+		{[]int{0, 0, 0, 0}, 0, "fails at no other timing (0 of 20 reruns"},
+	} {
 		l := &Likelihood{At: []time.Duration{0, time.Second, 2 * time.Second, 3 * time.Second}, Failed: c.failed, Tries: 5, Violated: 3 * time.Second}
 		if l.Rise = steepest(c.failed); l.Rise != c.want || !strings.Contains(l.String(), c.says) {
 			t.Errorf("%v: %d, %s", c.failed, l.Rise, l)

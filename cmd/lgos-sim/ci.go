@@ -47,56 +47,22 @@ func newCI() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "ci [NAME|FILE|FOLDER…]",
 		Short: "Check a commit within a time budget",
-		Long: `ci replays the regression plans and runs every scenario at a small size. It spends half of the
-remaining budget on the scenarios with more seeds, and half on a sweep. All seeds are derived from
-the commit, or from --seed. If you name scenarios, ci runs only those, and sweeps over them instead
-of generated ones. Each distinct failure is shrunk and explained, in 30 % of the budget.
+		Long: `Replay the regression plans, run every scenario at a small size, and search for new failures with
+the rest of the budget. Each distinct failure is shrunk and explained. If nothing fails, the runs
+are compared with those of an earlier build. If you name scenarios, ci runs and varies only those.
 
-In generated runs and the built-in plans, the violation of a conformance rule is a warning.
---enforce chooses the rules that fail generated runs and all plans. Scenarios keep their own choice.
+All seeds are derived from the commit. With --seeds and no --budget, a commit gives the same result
+on any machine. Open ` + results.ReportName + ` in --out first; ` + ci.JUnitName + ` beside it is for your CI service.
 
-Each of your files runs once as written, at its own size unless you give --nodes. With a file or
-folder, the only plans replayed are those of --plans.
+Exit codes: 0 pass; 1 a failure; 2 nothing was proved, as when the budget was too short, a run was
+vacuous, or this binary has another node than the commit; 3 usage or setup error.
 
-In a run whose faults, size, workload or network ci has changed, only the checkers and the
-assertions with invariant: true count. Scenarios that need a pretrained model are left out if it or
-ONNX Runtime is not installed, but ci does not pass without a file that you named. The scenarios
-that cover most properties run first, and if the budget is too short, ci says what would suffice.
-
-OUT receives the page ` + results.ReportName + `, ` + ci.JUnitName + `, ` + ci.SummaryName + `, GitLab's ` + ci.QualityName + `, and
-a folder finds/NAME for each failure, with its plan, record and explanation. In GitHub Actions,
-failures are also printed as annotations, and the summary is appended to $GITHUB_STEP_SUMMARY.
-
-If nothing fails, the runs are compared with those of an earlier build, event for event. A
-difference is reported as "changed", with a small plan that shows it. It does not fail the job.
-Virtual delays and bytes are compared too, over many seeds of a few small scenarios, or of those
-that you name. With --fail-slower, the job fails if one is worse by more than that, with confidence.
-If only the estimate is, ci adds seeds, and at last exits 2. To make this a job of its own, give it
---performance only, and give the search --performance off.
-
-In a clone of lgos-sim, ci exits 2 if this binary was built from another node than that of --commit.
-Without --commit, or if the clone lacks that commit, the node must be that of the working folder.
-
-With --base, each failing run is tried with that build too. If it fails there in the same way, it is
-reported as "older", and does not fail the job. A failure of a new or changed file always counts.
-
-If --base is a git revision and node/ has changed since, a directed search replaces the further
-seeds: ci builds the working folder with probes in the changed code, varies the runs that reach
-them, and lists the changed lines that never ran. With --corpus, it begins with generated runs that
-are known to reach the changed functions. Without --base, ci adds its own runs to that folder.
-
---known FILE is a YAML list of {scenario, seeds, checker, reason, expiry}. An entry may add a
-property, and then covers only that. Matching failures are excused through the expiry date. An entry
-that no longer fails produces a warning.
-
-With --seeds and no --budget, the same commit gives the same result on any machine.
-Exit codes: 0 pass; 1 a failure; 2 interrupted, out of budget before all plans and scenarios ran, a
-vacuous or invalid run, an undecided --fail-slower, or another node; 3 usage or setup error.`,
+See docs/guide/ci.md for an introduction, and docs/reference/ci.md for the details.`,
 		Example: `  lgos-sim ci --budget 15m --base HEAD~1 --commit $(git rev-parse HEAD)
   lgos-sim ci --performance only --compare HEAD~1 --fail-slower 25%
-  lgos-sim ci --seeds 100 --commit 3c2042c --known known-failures.yaml
-  lgos-sim ci scenarios/ --strict --shard 2/4 --budget 5m --commit 3c2042c
-  lgos-sim ci partition-heal mine.yaml --budget 2m --commit 3c2042c`,
+  lgos-sim ci --seeds 100 --known scripts/ci-examples/known-failures.yaml
+  lgos-sim ci scenarios/examples --strict --shard 2/4 --budget 5m
+  lgos-sim ci partition-heal scenarios/examples/chat.yaml --budget 2m`,
 		RunE: func(cmd *cobra.Command, args []string) error { return f.run(cmd, args) },
 	}
 	fs := cmd.Flags()
@@ -123,6 +89,14 @@ vacuous or invalid run, an undecided --fail-slower, or another node; 3 usage or 
 	fs.StringVar(&f.Corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --base, otherwise filled")
 	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
 	acceptAliases(cmd, map[string]string{"repeat-share": "repeat", "runs": "seeds"})
+	groupFlags(cmd, []flagGroup{
+		{"What to test", "commit seed plans nodes against against-share allow-exec exec-folder"},
+		{"Time and resources", "budget seeds shard jobs max-mem repeat"},
+		{"What fails the job", "base known enforce strict"},
+		{"Directed search", "corpus undirected"},
+		{"Comparison with an earlier build", "compare performance fail-slower"},
+		{"Output", "out annotations"},
+	})
 	return cmd
 }
 

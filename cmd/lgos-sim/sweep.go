@@ -61,34 +61,16 @@ func newSweep() *cobra.Command {
 		Use:   "sweep [NAME|FILE|FOLDER…]",
 		Short: "Search for failures with generated and mutated scenarios",
 		Long: `Run one simulation after another, and save the plan of each that fails. Without a name, every
-scenario is generated at random: its workloads, faults, Byzantine nodes, charter, releases and size.
-With names, those scenarios run in turn with new seeds. A run that shows new behaviour is mutated
-later: its faults, size, workload, network or network seed are changed. If more than its seeds
-differs from the scenario, only the checkers and the assertions with invariant: true count.
+scenario is generated at random. With names, those scenarios run in turn with new seeds. A run that
+shows new behaviour is varied later, in its faults, size, workload or network.
 
-Generator 6 adds focused runs, which are small and keep to one theme, such as map, rooms or rollout.
-They get a third of the CPU time, or all of it with --focused or --theme. In its runs, the
-violation of a conformance rule is a warning; --enforce all makes it a failure.
+All choices follow from --seed, and repeating an interrupted command resumes it. Each finding is
+printed with a command that replays it, and explained in ` + results.ReportName + ` in --out.
 
-All choices follow from --seed. Replay a finding from its plan, or with sweep --only RECIPE.
-Finished runs are stored in --out/` + search.HistoryName + ` (SQLite), so repeating an interrupted command
-resumes it, unless a file has changed or it has external nodes. A run in which a checker or fault
-had nothing to do is only counted, unless that is so in half of the runs of a scenario as written.
+Exit codes: 0 no finding; 1 a failure; 2 interrupted, a run was undecided, or the sweep tested too
+little; 3 usage or setup error.
 
-At its end, the sweep explains a run of each kind of failure, and writes the page --out/` + results.ReportName + `.
-
-Worker processes do the runs, fed by an embedded NATS JetStream server. With --nats the sweep uses
-an external server, which lgos-sim worker can join from any number of machines. The runs and their
-results do not depend on the number of workers.
-
-With --directed, the sweep tests your uncommitted edit of node/. It builds the working folder with
-probes in the changed code, and favours the kinds of runs in which that differs from the old code.
-It stops at the first failure, and lists the changed lines and conditions that it left untested. It
-exits 2 if no changed line ran. With --corpus alone, it records which functions each run reaches, so
-that --directed --corpus can begin with the right runs. Neither keeps a history or uses workers.
-
-Exit codes: 0 no finding; 1 a failure; 2 interrupted, a finding that is not a failure, or a coverage
-goal that a generated sweep of 20,000 broad runs never reached (600 with --generator 1).`,
+See docs/guide/sweeps.md for an introduction, and docs/reference/sweeps.md for the details.`,
 		Example: `  lgos-sim sweep --for 10m
   lgos-sim sweep partition-heal crash-storm --runs 500 --nodes 60 --jobs 2
   lgos-sim sweep --for 1h --fail-fast
@@ -132,6 +114,14 @@ goal that a generated sweep of 20,000 broad runs never reached (600 with --gener
 	fs.IntVar(&f.replicas, "replicas", 1, "number of NATS servers that store each message")
 	fs.IntVar(&f.ahead, "ahead", 0, "maximum runs in flight; affects what is generated\n(default 32, or 8 where probes have no focused runs)")
 	fs.BoolVar(&f.history, "history", false, "print this commit's sweeps stored in --out")
+	groupFlags(cmd, []flagGroup{
+		{"What to run", "seed focused theme nodes max-nodes set against against-share allow-exec fresh generator only"},
+		{"When to stop", "for runs seeds fail-fast"},
+		{"What fails a run", "enforce no-excuse strict repeat-share repeat"},
+		{"Directed search", "directed since corpus"},
+		{"Output and history", "out explain verbose history resume"},
+		{"Workers", "jobs max-mem ahead interrupt-code nats replicas creds tls-ca tls-cert tls-key"},
+	})
 	return withInterruptCode(cmd)
 }
 
@@ -347,9 +337,6 @@ func (f *sweepFlags) addBases(stderr io.Writer, w *search.SweepOptions, args []s
 func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	line := append([]string{"sweep"}, args...)
 	line = append(line, "--seed", strconv.FormatUint(f.seed, 10))
-	if f.generator > 1 {
-		line = append(line, "--generator", strconv.Itoa(f.generator))
-	}
 	if f.nodes != 0 {
 		line = append(line, "--nodes", strconv.Itoa(f.nodes))
 	}
@@ -369,7 +356,16 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	line = append(line, f.noExcuse.args()...)
 	line = append(line, f.enforce.args()...)
 	line = append(line, execArgs()...)
-	return append(line, "--only", r.String())
+	return append(line, f.recipeArgs(args, r)...)
+}
+
+// recipeArgs returns the flags that name one run of the sweep. They include its generator, because --only alone means
+// generator 1, as it did in the first releases.
+func (f *sweepFlags) recipeArgs(args []string, r search.Recipe) []string {
+	if len(args) > 0 || f.generator == 0 {
+		return []string{"--only", r.String()}
+	}
+	return []string{"--generator", strconv.Itoa(f.generator), "--only", r.String()}
 }
 
 // sayGenerator prints which generator makes the run of --only. It warns if --out holds sweeps of this seed and another generator

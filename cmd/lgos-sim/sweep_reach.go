@@ -30,7 +30,7 @@ func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
 		}
 		text := fmt.Sprintf("%s of %s %s", results.Integer(uint64(r.Total-len(r.Never))), results.Integer(uint64(r.Total)), r.What)
 		if len(r.Never) > 0 {
-			text += "; never: " + strings.Join(r.Never[:min(len(r.Never), examples)], ", ")
+			text += "; unreached: " + strings.Join(r.Never[:min(len(r.Never), examples)], ", ")
 		}
 		if len(r.Never) > examples {
 			text += fmt.Sprintf(" and %s more", results.Integer(uint64(len(r.Never)-examples)))
@@ -54,7 +54,7 @@ func (f *sweepFlags) reportReach(p *printer, s *search.SweepSummary) error {
 	if err != nil {
 		return fmt.Errorf("--out: %w", err)
 	}
-	fmt.Fprintln(p, "never   "+file)
+	fmt.Fprintln(p, "unreached "+file)
 	return nil
 }
 

@@ -19,7 +19,8 @@ import (
 
 // printFinding prints a finding and the command that replays it.
 func (f *sweepFlags) printFinding(p *printer, r search.SweepRun, args []string) {
-	fmt.Fprintf(p, "%s run %-5d %s nodes %d  %s\n", p.mark(r.Outcome, 7), r.Number, fmt.Sprintf("%s@%d", r.Scenario, r.Seed), r.Nodes, r.Recipe)
+	recipe := strings.Join(f.recipeArgs(args, r.Recipe), " ")
+	fmt.Fprintf(p, "%s run %-5d %s nodes %d  %s\n", p.mark(r.Outcome, 7), r.Number, fmt.Sprintf("%s@%d", r.Scenario, r.Seed), r.Nodes, recipe)
 	p.row("        ", results.Attribute(r.Checker, r.Why))
 	replay := "lgos-sim " + shell.Join(f.replayArgs(args, r.Recipe))
 	if r.Dir != "" {
@@ -57,12 +58,12 @@ func (f *sweepFlags) finish(p *printer, s search.SweepSummary, args []string) er
 	for _, kind := range kindsOfRuns(&s) {
 		p.row(fmt.Sprintf("%-8s", kind.Label), kind.Text)
 	}
-	p.row("search  ", fmt.Sprintf("%s behaviour features, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus+s.Focused.Novel, s.Mutants, s.Repeated))
+	p.row("search  ", fmt.Sprintf("%s behaviours, %d runs found a new one, %d were mutated; %d repeated in a second process", results.Integer(uint64(s.Features)), s.Corpus+s.Focused.Novel, s.Mutants, s.Repeated))
 	if len(args) == 0 {
 		text := fmt.Sprintf("%d of %d coverage goals were reached", seen, len(s.Moments))
 		switch {
 		case len(missing) > 0 && judged:
-			text += "; never: " + p.someGoals(missing)
+			text += "; unreached: " + p.someGoals(missing)
 		case len(missing) > 0 && s.Broad.Runs == 0 && s.Focused.Runs > 0:
 		case len(missing) > 0 && s.Focused.Runs > 0:
 			text += fmt.Sprintf("; all are required from %d broad runs on", s.EnoughRuns())
@@ -182,7 +183,7 @@ func (f *sweepFlags) printHistory(p *printer) error {
 			text += ": " + s.Tally
 		}
 		if s.Features > 0 {
-			text += fmt.Sprintf("; %s features", results.Integer(uint64(s.Features)))
+			text += fmt.Sprintf("; %s behaviours", results.Integer(uint64(s.Features)))
 		}
 		if s.CPU > 0 {
 			text += "; " + results.Span(results.Seconds(s.CPU)) + " of CPU"
@@ -192,7 +193,7 @@ func (f *sweepFlags) printHistory(p *printer) error {
 			p.row("  finding ", example)
 		}
 		if len(s.Unseen) > 0 {
-			p.row("  never ", p.someGoals(s.Unseen))
+			p.row("  unreached ", p.someGoals(s.Unseen))
 		}
 	}
 	fmt.Fprintf(p, "%d sweeps of commit %s, %d of others\n", shown, cmp.Or(commit, "unknown"), len(all)-shown)

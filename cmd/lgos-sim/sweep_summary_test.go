@@ -57,3 +57,33 @@ func TestOnlyNamesItsGenerator(t *testing.T) {
 		}
 	}
 }
+
+// TestFindingNamesItsGenerator checks the first line of a finding and its command.
+func TestFindingNamesItsGenerator(t *testing.T) {
+	for _, c := range []struct {
+		generator int
+		names     []string
+		want      string
+	}{
+		{1, nil, "--generator 1 --only 17+203"},
+		{search.NewestGenerator, nil, fmt.Sprintf("--generator %d --only 17+203", search.NewestGenerator)},
+		{0, []string{"calm-day"}, "--only 17+203"}, // named scenarios refuse --generator
+	} {
+		var out strings.Builder
+		f := sweepFlags{seed: 1, generator: c.generator}
+		f.printFinding(newPrinter(&out), search.SweepRun{Recipe: search.Recipe{17, 203}, Nodes: 8, Outcome: results.Fail}, c.names)
+		wantAll(t, out.String(), "nodes 8  "+c.want+"\n", "--seed 1 "+c.want+"\n")
+	}
+}
+
+func TestSummaryNamesBehavioursAndWhatIsUnreached(t *testing.T) {
+	s := search.SweepSummary{Runs: 1, Features: 40, Tally: map[results.Outcome]int{results.Pass: 1}}
+	s.Reach = []search.Reach{{What: search.ReachOfPairs, Total: 2, Never: []string{"a + b"}}}
+	var out strings.Builder
+	f := sweepFlags{out: t.TempDir()}
+	err := f.finish(newPrinter(&out), s, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantAll(t, out.String(), "search  40 behaviours,", "1 of 2 pairs of features; unreached: a + b\n", "\nunreached "+filepath.Join(f.out, unreachedName))
+}

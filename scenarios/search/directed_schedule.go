@@ -282,10 +282,7 @@ func (s *schedule) broad(dice stream, source *runSource) *directedTrial {
 // generate returns the run that a sweep makes for a recipe.
 func (s *schedule) generate(sweep sweepOrigin, r Recipe) *directedTrial {
 	w := s.swarmOf(sweep)
-	x := &subject{name: fmt.Sprintf("recipe %s of seed %d", r, sweep.seed), sweep: sweep, recipe: r}
-	if sweep.generator != s.swarm.Generator {
-		x.name += fmt.Sprintf(" and generator %d", sweep.generator)
-	}
+	x := &subject{name: fmt.Sprintf("recipe %s of seed %d and generator %d", r, sweep.seed, sweep.generator), sweep: sweep, recipe: r}
 	return &directedTrial{subject: x, build: func() (*scenarios.PlanFile, error) {
 		scenario, set, _, err := w.make(r)
 		if err != nil {

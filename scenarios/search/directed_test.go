@@ -243,6 +243,10 @@ func TestCorpusOfAnEarlierGeneratorKeepsItsRuns(t *testing.T) {
 	if err != nil || !slices.Equal(got, planOf(scenario, set)) || trial.subject.name != "recipe 5 of seed 1 and generator 5" {
 		t.Errorf("%s is not the run of generator 5 (%v)", trial.subject.name, err)
 	}
+	own := s.generate(sweepOrigin{seed: 1, generator: s.swarm.Generator}, Recipe{5}).subject.name
+	if want := fmt.Sprint("recipe 5 of seed 1 and generator ", s.swarm.Generator); own != want {
+		t.Errorf("want %q, got %q", want, own)
+	}
 }
 
 func TestUselessCorpusGetsANote(t *testing.T) {

@@ -122,7 +122,7 @@ func (r *Report) unfinished() string {
 
 // SweepText summarizes the sweep in a sentence.
 func (r *Report) SweepText() string {
-	text := fmt.Sprintf("%s: %s; %s coverage features", plural.Count(r.Sweep.Runs, "run"), r.Sweep.TallyText(), results.Integer(r.Sweep.Features))
+	text := fmt.Sprintf("%s: %s; %s behaviours", plural.Count(r.Sweep.Runs, "run"), r.Sweep.TallyText(), results.Integer(r.Sweep.Features))
 	if r.Sweep.Runs == 0 {
 		text = "no runs"
 	}

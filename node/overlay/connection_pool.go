@@ -208,14 +208,21 @@ func (o *Overlay) probeTimeout() time.Duration {
 	return probeTimeout
 }
 
-// probeIfQuiet probes a neighbour that has been quiet for half a cycle. A distant one, whose answer would miss probeTimeout, is probed
-// earlier and awaited that much longer. So a wrong estimate of the round trip costs a few probes, but never delays noticing a crash.
+// probeIfQuiet probes a neighbour that has been quiet for half a cycle. The answer takes one round trip, and two more if a packet
+// is lost, since that is the first retransmission timeout. A distant neighbour, which would then miss probeTimeout, is probed earlier,
+// and its timeout starts at the latest time at which a near one would be probed. So whatever the estimate of the round trip, a
+// crash is noticed after a silence of at most one cycle and probeTimeout.
 func (o *Overlay) probeIfQuiet(l *Link, out *step.Effects) {
 	const margin = time.Second
 	quiet := o.cfg.Membership.Cycle / 2
-	lead := min(max(l.roundTrip()+margin-probeTimeout, 0), quiet)
+	needed := 3*l.roundTripBound() + margin
+	lead := min(max(needed-o.probeTimeout(), 0), quiet)
 	if l.probedAt != 0 || o.now < l.lastHeard+quiet-lead {
 		return
+	}
+	if lead > 0 {
+		latest := l.lastHeard + quiet + o.cfg.Membership.Cycle/Ticks
+		lead = max(lead, latest-o.now)
 	}
 	l.probedAt, l.probeLead = o.now, lead
 	o.sendProbe(l, out)

@@ -47,6 +47,7 @@ type Link struct {
 	probeLead           time.Duration // by which that probe was early; see probeIfQuiet
 	refusesUntil        time.Duration // it has refused an urgent neighbour request; it may be a leaf, whose link repeats would fill
 	helloDelay          time.Duration // from coming up until the peer's Hello
+	firstFrameDelay     time.Duration // until its next frame, which it sends only once it has this end's Hello
 	*budget                           // nil until it is up
 }
 
@@ -59,6 +60,15 @@ func (l *Link) roundTrip() time.Duration {
 		return l.paths.up.LeastDelay()
 	}
 	return l.helloDelay
+}
+
+// roundTripBound returns the least time that any exchange on the link has taken. It errs on the long side, whereas the end that
+// accepts a connection may get the Hello at once.
+func (l *Link) roundTripBound() time.Duration {
+	if l.paths.up != nil && l.paths.up.LeastDelay() > 0 {
+		return min(l.paths.up.LeastDelay(), l.firstFrameDelay)
+	}
+	return l.firstFrameDelay
 }
 
 // evictionScore ranks links for eviction. A link that has delivered only a Hello ages faster; otherwise connection

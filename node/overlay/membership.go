@@ -88,6 +88,9 @@ func (o *Overlay) Chose(l *Link, s op.SpaceID) bool {
 // Take must be called for every frame except Hello. It handles membership frames and reports whether f was one.
 func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 	l.sentFrames, l.lastUsed = true, o.now
+	if l.firstFrameDelay == 0 {
+		l.firstFrameDelay = o.now - l.since
+	}
 	switch f := f.(type) {
 	case *wire.Neighbour:
 		if v := o.sharedView(l, f.Space); v != nil {

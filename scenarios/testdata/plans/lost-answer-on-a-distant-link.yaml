@@ -1,5 +1,5 @@
-# The answer to a probe is lost, and its retransmission comes two round trips later, after the probe has timed out. So two hosts that
-# are 1.5 s apart drop each other as neighbours for some seconds (overlay/connectivity).
+# The answer to a probe is lost, and its retransmission comes two round trips later. Two hosts that are 1.5 s apart must wait for it,
+# and stay neighbours (overlay/connectivity).
 lgos-sim-plan: 1
 seed: 4
 nodes: 2

@@ -1,0 +1,32 @@
+package overlay
+
+import (
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+// TestProbeOutlastsOneLoss checks that a silent neighbour has three round trips for its answer, and is still dropped in
+// time. The peer has dialled, so the node has measured no request.
+func TestProbeOutlastsOneLoss(t *testing.T) {
+	const ms = time.Millisecond
+	for _, roundTrip := range []time.Duration{100 * ms, 1700 * ms, 2600 * ms, 3200 * ms} {
+		r := newMember(1, 5)
+		r.meet(100, 7, hello(1, 3, "a"))
+		l, cycle := r.Link(100), r.cfg.Membership.Cycle
+		r.At(roundTrip)
+		r.Heard(l, &r.out)
+		r.Take(l, &wire.Neighbour{Space: theSpace}, &r.out)
+		for r.Link(100) != nil && r.now < time.Minute {
+			r.At(r.now + cycle/Ticks)
+			r.Tick(&r.out)
+		}
+		if waited := r.now - l.probedAt; waited <= 3*roundTrip {
+			t.Errorf("round trip of %v: the answer was awaited for only %v", roundTrip, waited)
+		}
+		if silence := r.now - l.lastHeard; silence > cycle+probeTimeout {
+			t.Errorf("round trip of %v: the peer was dropped only after %v of silence", roundTrip, silence)
+		}
+	}
+}

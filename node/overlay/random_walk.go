@@ -20,7 +20,6 @@ const (
 	maxWalksPerCycle = limits.WalksPerCycle // accepted from one neighbour
 
 	patientCycles = 60 // with a free slot and the same neighbours; after that the space is probably too small to fill the view
-	cliqueCycles  = 3  // between two attempts to leave a clique
 	rareWalks     = 10 // cycles from one walk to the next from then on
 )
 
@@ -74,6 +73,7 @@ func (v *view) nextHop(not ...step.Addr) (next *Link) {
 
 // cycle starts a shuffle and, if the view has a free slot, a walk to fill it.
 func (v *view) cycle(out *step.Effects) {
+	v.component.age()
 	next := v.nextHop()
 	if next == nil {
 		return
@@ -89,21 +89,6 @@ func (v *view) cycle(out *step.Effects) {
 	}
 	if v.vacantCycles%cliqueCycles == 0 && v.mayBeInClique() {
 		v.leaveClique(out)
-	}
-}
-
-// mayBeInClique reports whether all neighbours are searching too. If they have only each other, no walk can find anyone else.
-func (v *view) mayBeInClique() bool {
-	return !slices.ContainsFunc(v.active, func(m member) bool { return v.now >= m.seeksUntil })
-}
-
-// leaveClique asks a peer of the passive view to make room, which is otherwise not done for the last free slot.
-func (v *view) leaveClique(out *step.Effects) {
-	if v.size() != v.maxActive-1 || len(v.requests) > 0 || v.now < v.pausedUntil {
-		return
-	}
-	for _, p := range v.pickRandom(v.passive, 1, v.isCandidate) {
-		v.request(p, neighbourRequest{urgent: true, evicts: true, outbound: true}, out)
 	}
 }
 
@@ -123,6 +108,7 @@ func (v *view) onShuffle(from *Link, f *wire.Shuffle, out *step.Effects) {
 			v.Send(back, step.Reliable, &wire.Shuffle{Space: v.space, Reply: true, Path: f.Path[:last], Peers: peers}, out)
 		}
 	default:
+		v.notePath(f.Path)
 		path := append(f.Path, from.Peer)
 		if next := v.nextHop(path...); next != nil && len(path) < passiveWalk {
 			v.Send(next, step.Reliable, &wire.Shuffle{Space: v.space, Path: path, Peers: without(peers, next.Peer)}, out)

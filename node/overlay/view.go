@@ -27,6 +27,7 @@ type view struct {
 	unsolicited []step.Addr // the part of passive added by the last Hearsay
 	evictions   bucket
 	remembered  rememberedPeers
+	component   component
 	neighbourSearch
 	bridgeSearch
 	bridgeTurns
@@ -189,6 +190,7 @@ func (v *view) removeActive(l *Link, out *step.Effects) {
 
 func (v *view) changed(l *Link, up bool, out *step.Effects) {
 	v.vacantCycles = 0
+	v.component.reset()
 	n := out.Note(step.NoteNeighbour)
 	if n.Op, n.Peer, n.N = v.space, l.Peer, int64(l.Conn); !up {
 		n.N = -n.N

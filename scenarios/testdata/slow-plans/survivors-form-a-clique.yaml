@@ -1,5 +1,5 @@
-# Nine in ten of 60 hosts lose power for two minutes. The six survivors fill their views with each other, and none takes one of the
-# returning hosts as a neighbour (overlay/connectivity).
+# Nine in ten of 60 hosts lose power for two minutes, and the six survivors fill their views with each other. One of them must notice
+# that no shuffle names the returning hosts, and take one as a neighbour (overlay/connectivity).
 lgos-sim-plan: 1
 seed: 1
 nodes: 60

@@ -83,7 +83,7 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 		p.Skip("hosts with only Byzantine anchors")
 	default:
 		p.Check()
-		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size).Known(o.splitDefect(inside, outside)),
+		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size).Known(o.splitDefect(space, inside, outside)),
 			"no path through honest hosts led from host %d to host %d in space %s after %v without faults",
 			outside, inside, decode.ShortID(space), o.repairTime())
 	}
@@ -125,9 +125,7 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 		}
 		n, _ := o.hosts[h].degree(space)
 		active, withViews = active+n, withViews+1
-		links, _ := o.truth.LimitRange(h, truth.TabLinks)
-		_, side := o.truth.LimitRange(h, truth.SideLinks)
-		slots += min(views.Active, (links-side)/len(o.truth.Host(h).Spaces), len(inMesh)-1)
+		slots += min(o.slotsOf(h), len(inMesh)-1)
 	}
 	if withViews == 0 {
 		return
@@ -169,6 +167,13 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 				withViews, decode.ShortID(space), at/views.Cycle)
 		}
 	}
+}
+
+// slotsOf returns how many neighbours a host has room for in each of its spaces, at least.
+func (o *Overlay) slotsOf(h sim.HostID) int {
+	links, _ := o.truth.LimitRange(h, truth.TabLinks)
+	_, side := o.truth.LimitRange(h, truth.SideLinks)
+	return min(o.truth.Views.Active, (links-side)/len(o.truth.Host(h).Spaces))
 }
 
 // A host whose link is saturated gives up its neighbours, and the others swap theirs when it returns.

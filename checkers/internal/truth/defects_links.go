@@ -7,6 +7,7 @@ const (
 	RepeatsQueuedRequests Gap = "repeats-queued-requests"
 	FloodsSlowLinks       Gap = "floods-slow-links"
 	DropsDistantPeers     Gap = "drops-distant-peers"
+	DropsAfterOneLoss     Gap = "drops-after-one-loss"
 	PollsEverySpace       Gap = "polls-every-space"
 	StaysInTheMesh        Gap = "stays-in-the-mesh"
 )
@@ -16,6 +17,11 @@ func linkDefects() (rows []KnownGap) {
 		rows = append(rows, KnownGap{
 			Gap: DropsDistantPeers, Build: build, FixedIn: "after " + released.V06,
 			What:       "drops a quiet neighbour to which a round trip takes over 5 s",
+			Properties: []string{"overlay/connectivity"},
+			Instead:    "The deadlines for delivery and durability still apply.",
+		}, KnownGap{
+			Gap: DropsAfterOneLoss, Build: build, FixedIn: "after " + released.V06,
+			What:       "drops a quiet neighbour after one lost packet if three round trips take over 5 s",
 			Properties: []string{"overlay/connectivity"},
 			Instead:    "The deadlines for delivery and durability still apply.",
 		}, KnownGap{

@@ -82,6 +82,7 @@ func ReleaseGaps() []KnownGap {
 		keyDefects(),
 		rollbackDefects(),
 		linkDefects(),
+		membershipDefects(),
 		availabilityDefects(),
 	)
 }

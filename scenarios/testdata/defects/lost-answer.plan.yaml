@@ -1,0 +1,168 @@
+# Two hosts of v0.6 are 1.5 s apart. The answer to a probe is lost, and its retransmission comes after the timeout, so they drop each
+# other for some seconds (overlay/connectivity).
+lgos-sim-plan: 1
+seed: 4
+nodes: 2
+device: ""
+scenario:
+  name: lost-answer
+  about: Two idle hosts are 1.5 s apart, and 2 % of their packets are lost.
+  nodes: 2
+  duration: 4m0s
+  sample: 3s
+  network:
+    kind: fixed
+    latency: 1.5s
+    jitter: 0.05
+    loss: 0.02
+  spaces:
+    - project
+  groups:
+    - name: ann
+      count: 1
+      role: owner
+      build: v0.6
+    - name: bob
+      count: 1
+      role: member
+      build: v0.6
+  node:
+    kernel: 6
+  steps:
+    - {at: 30s, by: ann, do: graph_create, with: {type: note}, line: 9}
+plan: |
+  calm 4m0s
+  end 6m37.983s
+  sample 3s
+  sample 6s
+  sample 9s
+  sample 12s
+  sample 15s
+  sample 18s
+  sample 21s
+  sample 24s
+  sample 27s
+  sample 30s
+  sample 33s
+  sample 36s
+  sample 39s
+  sample 42s
+  sample 45s
+  sample 48s
+  sample 51s
+  sample 54s
+  sample 57s
+  sample 1m0s
+  sample 1m3s
+  sample 1m6s
+  sample 1m9s
+  sample 1m12s
+  sample 1m15s
+  sample 1m18s
+  sample 1m21s
+  sample 1m24s
+  sample 1m27s
+  sample 1m30s
+  sample 1m33s
+  sample 1m36s
+  sample 1m39s
+  sample 1m42s
+  sample 1m45s
+  sample 1m48s
+  sample 1m51s
+  sample 1m54s
+  sample 1m57s
+  sample 2m0s
+  sample 2m3s
+  sample 2m6s
+  sample 2m9s
+  sample 2m12s
+  sample 2m15s
+  sample 2m18s
+  sample 2m21s
+  sample 2m24s
+  sample 2m27s
+  sample 2m30s
+  sample 2m33s
+  sample 2m36s
+  sample 2m39s
+  sample 2m42s
+  sample 2m45s
+  sample 2m48s
+  sample 2m51s
+  sample 2m54s
+  sample 2m57s
+  sample 3m0s
+  sample 3m3s
+  sample 3m6s
+  sample 3m9s
+  sample 3m12s
+  sample 3m15s
+  sample 3m18s
+  sample 3m21s
+  sample 3m24s
+  sample 3m27s
+  sample 3m30s
+  sample 3m33s
+  sample 3m36s
+  sample 3m39s
+  sample 3m42s
+  sample 3m45s
+  sample 3m48s
+  sample 3m51s
+  sample 3m54s
+  sample 3m57s
+  sample 4m0s
+  sample 4m3s
+  sample 4m6s
+  sample 4m9s
+  sample 4m12s
+  sample 4m15s
+  sample 4m18s
+  sample 4m21s
+  sample 4m24s
+  sample 4m27s
+  sample 4m30s
+  sample 4m33s
+  sample 4m36s
+  sample 4m39s
+  sample 4m42s
+  sample 4m45s
+  sample 4m48s
+  sample 4m51s
+  sample 4m54s
+  sample 4m57s
+  sample 5m0s
+  sample 5m3s
+  sample 5m6s
+  sample 5m9s
+  sample 5m12s
+  sample 5m15s
+  sample 5m18s
+  sample 5m21s
+  sample 5m24s
+  sample 5m27s
+  sample 5m30s
+  sample 5m33s
+  sample 5m36s
+  sample 5m39s
+  sample 5m42s
+  sample 5m45s
+  sample 5m48s
+  sample 5m51s
+  sample 5m54s
+  sample 5m57s
+  sample 6m0s
+  sample 6m3s
+  sample 6m6s
+  sample 6m9s
+  sample 6m12s
+  sample 6m15s
+  sample 6m18s
+  sample 6m21s
+  sample 6m24s
+  sample 6m27s
+  sample 6m30s
+  sample 6m33s
+  sample 6m36s
+  script 1 step name=line-9 line=9 times=30s space=project do=graph_create with="{\"type\":\"note\"}"

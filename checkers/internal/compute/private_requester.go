@@ -97,7 +97,7 @@ type attempt struct {
 	declined  string      // the reason
 	lacks     model.Lacks // of its worker, when the requester learned that it had declined
 	cancelled bool
-	replaced  bool // its worker was drawn again while it gave no sign of life; a later sign does not revive it
+	replaced  bool // a worker was drawn while it gave no sign of life; a later sign does not revive it
 	started   int  // steps
 
 	traffic         traffic
@@ -162,8 +162,12 @@ func (t *task) lease() time.Duration {
 func (a *attempt) awaited(now time.Duration) bool {
 	t := a.task
 	wanted := t.state == taskOpen && a.at >= t.began || a.role == step.TaskProbed
-	replaceable := a.traffic.heardAt == 0 && a.confirmedLate(now)
-	return wanted && !replaceable && !a.cancelled && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
+	return wanted && !a.isReplaceable(now) && !a.cancelled && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
+}
+
+// isReplaceable reports whether the worker has been silent for so long that the requester may give its place to another.
+func (a *attempt) isReplaceable(now time.Duration) bool {
+	return a.traffic.heardAt == 0 && a.confirmedLate(now)
 }
 
 // openTasks lists a host's unfinished tasks in the order of their submission.

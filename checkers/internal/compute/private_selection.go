@@ -202,8 +202,11 @@ func (v *privateTasks) checkDraw(e *sim.Event, h *taskHost, a *attempt) {
 	v.testDraw(h, t, identity, a.at)
 	why := v.unfit(t, a.peer, false)
 	for _, b := range t.attempts[t.first:] {
-		isOfSameWorker := b.role == step.TaskAssigned && b.life == a.life && v.workerOf(b) == identity
-		if !isOfSameWorker || b.replaced || !v.History.Identities[identity] {
+		if b.role != step.TaskAssigned || b.life != a.life {
+			continue
+		}
+		b.replaced = b.replaced || b.isReplaceable(a.at)
+		if b.replaced || v.workerOf(b) != identity || !v.History.Identities[identity] {
 			continue
 		}
 		hasResult := len(b.results) > 0 && b.results[0].timely && b.results[0].hasData && !t.multiStep()

@@ -41,6 +41,16 @@ func (d dialRecorder) Observe(e *sim.Event) {
 	d[[2]sim.HostID{e.Host, sim.HostOf(e.Effect.(*step.Dial).Peer)}] = true
 }
 
+// groupPairs lists the recorded pairs by the names of their groups.
+func (d dialRecorder) groupPairs(b *builder) string {
+	links := map[string]bool{}
+	for pair := range d {
+		x, y := b.layout.hosts[pair[0]-1].group.Name, b.layout.hosts[pair[1]-1].group.Name
+		links[min(x, y)+max(x, y)] = true
+	}
+	return strings.Join(slices.Sorted(maps.Keys(links)), " ")
+}
+
 func TestTopologyFixesTheConnections(t *testing.T) {
 	for topology, want := range map[string]string{
 		"topology: Line": "ab bc cd de",
@@ -60,15 +70,30 @@ func TestTopologyFixesTheConnections(t *testing.T) {
 			if err := Check(b.scenario, set); err != nil {
 				t.Errorf("%s, release %s: %v", topology, release, err)
 			}
-			links := map[string]bool{}
-			for pair := range dials {
-				x, y := b.layout.hosts[pair[0]-1].group.Name, b.layout.hosts[pair[1]-1].group.Name
-				links[min(x, y)+max(x, y)] = true
-			}
-			if got := strings.Join(slices.Sorted(maps.Keys(links)), " "); got != want {
+			if got := dials.groupPairs(b); got != want {
 				t.Errorf("%s, release %s: hosts dialled %s, want %s", topology, release, got, want)
 			}
 		}
+	}
+}
+
+// The neighbours of c need two receipts, and have one peer left.
+func TestHostsWithoutReceiptsKeepToTheTopology(t *testing.T) {
+	dials := dialRecorder{}
+	set := Settings{Seed: 2, Observe: dials}
+	b, err := prepareText(strings.NewReplacer("6s", "30s", "work: [{kind: chat, operations: 10}]", "").Replace(singles)+`
+topology: ring
+faults: [{kind: offline, groups: c, begin: 3s, end: 30s}]
+steps: [{at: 5s, by: b, do: create_channel, with: {name: hall}}]
+`, set)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := Check(b.scenario, set); err != nil {
+		t.Error(err)
+	}
+	if got, want := dials.groupPairs(b), "ab ae bc cd de"; got != want {
+		t.Errorf("hosts dialled %s, want %s", got, want)
 	}
 }
 

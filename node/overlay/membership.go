@@ -59,6 +59,9 @@ func (o *Overlay) Holders(s op.SpaceID) []step.Addr {
 	return nil
 }
 
+// HasFixedPeers reports whether the node keeps to its contacts, as in a fixed topology.
+func (o *Overlay) HasFixedPeers() bool { return o.cfg.Static }
+
 // Learn adds peers to the passive view of a space.
 func (o *Overlay) Learn(s op.SpaceID, peers ...step.Addr) {
 	if v := o.view(s); v != nil {

@@ -34,6 +34,9 @@ type searchedPeer struct {
 // askPassivePeers sends the peers whose turn it is an operation that the neighbours have not made durable. A peer gets a
 // single operation until it gives a receipt, in case the real cause is a congested uplink.
 func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.Effects) {
+	if r.overlay.HasFixedPeers() { // a request carries its operation, which would bypass the topology
+		return
+	}
 	isAlone := len(r.overlay.Neighbours(p.space)) == 0 && !r.overlay.IsLeaf() // the overlay is dialling them already
 	isQueued := r.overlay.IsStoring() || !r.hasSharedRoom(now)                // it waits for this node's link, and not for its neighbours
 	if p.attempts <= neighbourAttempts || isAlone || isQueued || !p.entry.Strict() {

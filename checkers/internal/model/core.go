@@ -38,14 +38,15 @@ func (b *History) CoreLacksQuorum(author sim.HostID, space decode.Key) bool {
 }
 
 // HasQuorum reports whether the hosts that pass a test suffice for an author's writes in a space: a quorum of each placement in
-// force or, without beacons, enough other hosts for the receipts.
+// force or, without beacons, enough other hosts for the receipts. In a fixed topology, those must be linked to the author.
 func (b *History) HasQuorum(author sim.HostID, space decode.Key, passes func(sim.HostID) bool) bool {
 	if placements := b.PlacementsInForce(author, space); len(placements) > 0 {
 		return QuorumsMet(placements, passes)
 	}
 	missing := b.Truth.Receipts
 	for h := sim.HostID(1); missing > 0 && int(h) <= len(b.Truth.Hosts); h++ {
-		if h != author && passes(h) {
+		mayBeAsked := b.Truth.Links == nil || slices.Contains(b.Truth.Links(space, author), h)
+		if h != author && mayBeAsked && passes(h) {
 			missing--
 		}
 	}

@@ -29,7 +29,7 @@ func (r *Rights) Roles(l *journal.Log, author op.Key, pending []*op.Operation) m
 			if o.Kind == op.RightsDelegate && user != who && user != author {
 				continue // another user's device
 			}
-			if o.Kind == op.RightsGrant && r.isRevokedMeanwhile(l, who, None, pending[:i+1]) {
+			if o.Kind != op.RightsRevoke && r.isRevokedMeanwhile(l, who, None, pending[:i+1]) {
 				continue
 			}
 			if o.Kind == op.RightsRevoke {

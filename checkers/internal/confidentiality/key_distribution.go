@@ -67,12 +67,20 @@ func (c *Checker) checkShare(o *model.Operation) {
 // onShareTo returns the violation by a share for an outsider. It names the outsider's grant, if the host was still saving one.
 func (c *Checker) onShareTo(share *model.Operation, outsider decode.Key) report.Violation {
 	v := report.At(share.At, share.Host)
-	for _, o := range share.Pending {
-		if o.Space == share.Space && o.GivesRoleTo(outsider) {
-			return v.Ops(share.ID, o.ID).Known(c.pendingGrantDefect(share))
-		}
+	if grant := pendingGrantTo(share, outsider); grant != nil {
+		return v.Ops(share.ID, grant.ID).Known(c.pendingGrantDefect(share, outsider))
 	}
 	return v.Ops(share.ID)
+}
+
+// pendingGrantTo returns a grant or delegation to an identity that a share's host was still saving, or nil.
+func pendingGrantTo(share *model.Operation, who decode.Key) *model.Operation {
+	for _, o := range share.Pending {
+		if o.Space == share.Space && o.GivesRoleTo(who) {
+			return o
+		}
+	}
+	return nil
 }
 
 // checkSealed checks that a sealed operation can be decrypted, and who holds its key. An identity without a role in the
@@ -115,7 +123,7 @@ func (c *Checker) checkSealed(o *model.Operation) {
 				continue
 			}
 			if missedRemoval(share, o, past, holder) || past.Has(share.Index) || s.RightsOps[0].Secrecy == model.JoinedHistory && !c.lasting(o) {
-				c.props.keyRotation.Fail(report.At(o.At, o.Host).Ops(o.ID, share.ID),
+				c.props.keyRotation.Fail(report.At(o.At, o.Host).Ops(o.ID, share.ID).Known(c.pendingGrantDefect(share, holder)),
 					"host %d sealed operation %s (%s) under epoch %s, whose key %s holds through operation %s without a role",
 					o.Host, o, o.Kind, decode.ShortID(epoch.Name), decode.ShortID(holder), share)
 			}

@@ -9,7 +9,10 @@ import (
 )
 
 // pendingGrantDefect returns the known defect that explains a share for an outsider whose grant its host was still saving, or nil.
-func (c *Checker) pendingGrantDefect(share *model.Operation) *truth.KnownGap {
+func (c *Checker) pendingGrantDefect(share *model.Operation, outsider decode.Key) *truth.KnownGap {
+	if !share.Honest || pendingGrantTo(share, outsider) == nil {
+		return nil
+	}
 	return truth.GapIn(c.History.Truth.Host(share.Host), share.Life, truth.KeysForVoidGrants)
 }
 

@@ -18,10 +18,13 @@ func keyDefects() (rows []KnownGap) {
 			What:       "while it saves a user's readmission, seals writes without that user's earlier delegates",
 			Properties: []string{"confidentiality/key-delivery"},
 			Instead:    "They can read later writes.",
-		}, KnownGap{
-			Gap: KeysForVoidGrants, Build: build, FixedIn: released.V05,
+		})
+	}
+	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05, released.V06} {
+		rows = append(rows, KnownGap{
+			Gap: KeysForVoidGrants, Build: build, FixedIn: "after " + released.V06,
 			What:       "while it saves a grant or delegation that a revocation has invalidated, shares keys with its holder",
-			Properties: []string{"confidentiality/keys-for-members"},
+			Properties: []string{"confidentiality/keys-for-members", "confidentiality/key-rotation"},
 			Instead:    "It stops once that is saved.",
 		})
 	}

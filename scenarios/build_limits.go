@@ -39,6 +39,10 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 	t.Net.Between = func(a, b netsim.HostID) time.Duration {
 		return time.Duration((1+s.Network.Jitter)*float64(max(net.Latency(a, b), net.Latency(b, a)))) + s.Network.JitterTime + queue
 	}
+	t.Net.DialsTimeOut = func(a, b netsim.HostID) bool {
+		isDirect := netsim.Direct(net.NAT(a), net.NAT(b)) // the way through a relay may be shorter
+		return isDirect && net.Latency(a, b)+net.Latency(b, a) >= spec.DialTimeout
+	}
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: spec.GossipPeriod(s.Node),
 		GossipTurns:  gossipRounds(spec.Fanout(s.Node), s.Node.Quorum(), len(b.layout.hosts)),

@@ -94,8 +94,18 @@ func (d *Checker) checkDurableShare(end sim.End, done, issued int) {
 	want := d.History.Truth.MinDurable
 	fallsShort := func(n int) bool { return float64(n) < float64(want*float64(issued))-1e-9 }
 	isBlocked := func(p *trackedOp) bool { return d.History.RequestOf(p.op) != nil && d.isAmongFullDisks(p, end) }
+	isBlockedOrTooFar := func(p *trackedOp) bool {
+		isWaiting := p.at < 0 && d.History.RequestOf(p.op) != nil
+		return isBlocked(p) || isWaiting && d.History.TooFarFromReplicas(p.op.Host, decode.ToKey(p.op.Header.Space))
+	}
 	if fallsShort(done) {
-		excuse := d.props.excuses.fullPeers.If(!fallsShort(done + container.CountFunc(d.authored, isBlocked)))
+		var excuse *report.Excuse
+		switch {
+		case !fallsShort(done + container.CountFunc(d.authored, isBlocked)):
+			excuse = d.props.excuses.fullPeers
+		case !fallsShort(done + container.CountFunc(d.authored, isBlockedOrTooFar)):
+			excuse = d.props.excuses.tooFewPeers
+		}
 		d.props.durableShare.FailUnless(excuse, report.At(end.At).Shortfall(0, false).
 			Want("at least %.0f %%", 100*want).Got("%.2f %%", report.Percent(done, issued)),
 			"%d of %d requests became durable", done, issued)
@@ -158,6 +168,8 @@ func (d *Checker) durabilityExcuse(p *trackedOp, end sim.End, stranded *model.St
 		return d.props.excuses.noCoreQuorum
 	case slices.ContainsFunc(d.History.PlacementsInForce(h, decode.ToKey(p.op.Header.Space)), isTooFar):
 		return d.props.excuses.farBeacons
+	case d.History.TooFarFromReplicas(h, decode.ToKey(p.op.Header.Space)):
+		return d.props.excuses.tooFewPeers
 	case d.byzantine && !d.enoughSources(p, due):
 		return d.props.excuses.tooFewPeers
 	case d.isAmongFullDisks(p, end):

@@ -45,7 +45,7 @@ func (d *Checker) checkSlowWrite(r *model.Request, p *trackedOp, end sim.End) {
 		excuse = d.props.excuses.tooFewHosts
 	case keepers.MayWait(d.History, r, end):
 		excuse = d.props.excuses.content
-	case due == truth.Forever:
+	case due == truth.Forever, d.History.TooFarFromReplicas(r.Host, r.Space):
 		excuse = d.props.excuses.tooFewPeers
 	}
 	if due == truth.Forever {

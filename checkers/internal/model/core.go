@@ -31,14 +31,30 @@ func (b *History) CoreLacksQuorum(author sim.HostID, space decode.Key) bool {
 	if len(placements) > 0 {
 		return slices.ContainsFunc(placements, b.coreLacksBeacons)
 	}
-	serves := func(h sim.HostID) bool {
+	return b.Truth.HasLastingFaults() && !b.HasQuorum(author, space, b.servesSpace(space))
+}
+
+// TooFarFromReplicas reports whether, in a space without beacons, an author needs the receipt of a replica to which it can
+// never connect. Other hosts forward an operation, but no receipt.
+func (b *History) TooFarFromReplicas(author sim.HostID, space decode.Key) bool {
+	serves := b.servesSpace(space)
+	if len(b.PlacementsInForce(author, space)) > 0 || b.HasQuorum(author, space, serves) {
+		return false
+	}
+	isTooFar := func(h sim.HostID) bool { return h != author && serves(h) && b.Truth.NeverConnect(author, h) }
+	return slices.ContainsFunc(b.Truth.HostsOf(space), isTooFar)
+}
+
+// servesSpace returns a test for the honest replicas of a space that are in the core.
+func (b *History) servesSpace(space decode.Key) func(sim.HostID) bool {
+	return func(h sim.HostID) bool {
 		return b.Truth.Serves(h) && slices.Contains(b.Truth.Host(h).Spaces, [32]byte(space))
 	}
-	return b.Truth.HasLastingFaults() && !b.HasQuorum(author, space, serves)
 }
 
 // HasQuorum reports whether the hosts that pass a test suffice for an author's writes in a space: a quorum of each placement in
-// force or, without beacons, enough other hosts for the receipts. In a fixed topology, those must be linked to the author.
+// force or, without beacons, enough other hosts for the receipts. Those must be near enough to connect to the author, and in a fixed
+// topology be linked to it.
 func (b *History) HasQuorum(author sim.HostID, space decode.Key, passes func(sim.HostID) bool) bool {
 	if placements := b.PlacementsInForce(author, space); len(placements) > 0 {
 		return QuorumsMet(placements, passes)
@@ -46,7 +62,7 @@ func (b *History) HasQuorum(author sim.HostID, space decode.Key, passes func(sim
 	missing := b.Truth.Receipts
 	for h := sim.HostID(1); missing > 0 && int(h) <= len(b.Truth.Hosts); h++ {
 		mayBeAsked := b.Truth.Links == nil || slices.Contains(b.Truth.Links(space, author), h)
-		if h != author && mayBeAsked && passes(h) {
+		if h != author && mayBeAsked && passes(h) && !b.Truth.NeverConnect(author, h) {
 			missing--
 		}
 	}

@@ -27,3 +27,20 @@ func TestByzantineBeaconExcusesOnlyWithoutAnIntactMajority(t *testing.T) {
 		}
 	}
 }
+
+func TestFarReplicasExcuseOnlyIfTheirReceiptsAreNeeded(t *testing.T) {
+	for _, c := range []struct {
+		replicas, far int // the author is the first, and the far ones are the last
+		want          bool
+	}{{3, 0, false}, {3, 1, true}, {4, 1, false}, {4, 2, true}, {2, 0, false}} {
+		hosts := make([]truth.Host, c.replicas)
+		for i := range hosts {
+			hosts[i] = truth.Host{Honest: true, Spaces: [][32]byte{{}}}
+		}
+		isFar := func(_, peer sim.HostID) bool { return int(peer) > c.replicas-c.far }
+		b := newTestHistory(&truth.Truth{Hosts: hosts, Receipts: 2, Net: truth.NetFigures{DialsTimeOut: isFar}})
+		if got := b.TooFarFromReplicas(1, [32]byte{}); got != c.want {
+			t.Errorf("%d of %d replicas are too far: got %v, want %v", c.far, c.replicas, got, c.want)
+		}
+	}
+}

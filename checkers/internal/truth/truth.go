@@ -153,6 +153,9 @@ type NetFigures struct {
 
 	Between func(a, b sim.HostID) time.Duration // the Latency of one pair of hosts, in either direction
 
+	// DialsTimeOut reports whether even the fastest round trip between two hosts outlasts a dial. It may be nil.
+	DialsTimeOut func(a, b sim.HostID) bool
+
 	// Rates returns those of a host's uplink and downlink in bit/s, where 0 means unlimited. It may be nil.
 	Rates func(h sim.HostID) (up, down float64)
 

@@ -159,7 +159,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 // hasRoom reports whether the windows allow another write on a link. A leaf has only the shared one.
 func (q *Quorums) hasRoom(l *overlay.Link, now time.Duration) bool {
 	if q.host.isLeaf() {
-		return q.host.Uplink.HasRoomForBacklog(true, now)
+		return q.host.Uplink.HasRoomForBeacons(now)
 	}
 	return l.Upload().HasRoom(now)
 }

@@ -59,6 +59,31 @@ func TestWritesOfALeafShareAWindow(t *testing.T) {
 	}
 }
 
+func TestDeadConnectionDoesNotHoldWritesToBeacons(t *testing.T) {
+	a, now := &Access{}, time.Second
+	dead, live := NewPath(a, 1), NewPath(a, 2)
+	carry := func(bytes int) {
+		live.Send(Key{}, bytes, now)
+		now += 200 * time.Millisecond
+		live.Answer(Key{}, now)
+	}
+	dead.Send(Key{}, smallBytes, now)
+	dead.Send(Key{}, SlowWindow, now)
+	now += 4 * time.Second
+	carry(smallBytes)
+	if a.HasRoomForBeacons(now) {
+		t.Error("room although only a small request has overtaken the silent path")
+	}
+	carry(SlowWindow)
+	if !a.HasRoomForBeacons(now) {
+		t.Error("no room although a whole window has overtaken the silent path")
+	}
+	live.Send(Key{}, SlowWindow, now)
+	if a.HasRoomForBeacons(now) {
+		t.Error("room although the other path has filled the window")
+	}
+}
+
 // A stream of 22 kB/s passes the window of a new path within a second, but a round trip carries only a quarter of it.
 // With several paths, the probes that their shared window needs do not reach each of them in time.
 func TestSteadyPushesNeverWaitOnAFastLink(t *testing.T) {

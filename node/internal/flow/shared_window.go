@@ -61,6 +61,31 @@ func (a *Access) HasRoomForBacklog(mayBeSlow bool, now time.Duration) bool {
 	return a.awaited(timing.Retry, now) < a.window.proven() && !a.IsBlocked(now)
 }
 
+// HasRoomForBeacons is HasRoomForBacklog for a leaf's writes to beacons, which are due within one round. A connection whose peer has
+// crashed would hold the window for longer than that, so it leaves out the paths that the others have overtaken.
+func (a *Access) HasRoomForBeacons(now time.Duration) bool {
+	bytes := 0
+	for _, p := range a.busy {
+		if len(p.pending) > 0 && !p.IsSilent(timing.LongestSilence, now) && !p.isOvertaken(now) {
+			bytes += p.inFlight()
+		}
+	}
+	return bytes < SlowWindow
+}
+
+// isOvertaken reports whether a busy path has had no answer for a while, although the link has carried a whole window of later
+// requests. The connections take turns, so its bytes then wait for the peer, and not for the link. Silence alone does not show that,
+// nor does a small answer elsewhere. IsSilent would allow time for the bytes ahead of the path, which have passed already.
+func (p *Path) isOvertaken(now time.Duration) bool {
+	const leastSilence = timing.QuorumRound / 2 // outlasts a retransmission timeout, and leaves the other half for the writes
+	oldest := &p.pending[0]
+	if now < max(oldest.sentAt, p.passedAt)+leastSilence {
+		return false
+	}
+	later := p.access.delivered - oldest.delivered - int64(max(oldest.ahead, oldest.sharedAhead))
+	return later >= SlowWindow
+}
+
 // IsBlocked reports whether the shared window is full, and an answer should have come by now. The link is then slow or down. A closed
 // connection still sends what it has been given, so anything more would hold the link up long after the node has noticed.
 func (a *Access) IsBlocked(now time.Duration) bool {

@@ -38,14 +38,14 @@ func TestPendingOperationsForbidLaterWrites(t *testing.T) {
 			if len(d.node.journal.Pending(d.log())) != 1 {
 				t.Fatalf("%s is not being committed: %v", c.pending.do, d.g.said)
 			}
-			_, denial := d.try(c.write.user, c.write.do, c.write.fields)
-			d.g.settle()
-			wantOps := before + 1
+			d.signIn(c.write.user)
+			outcome := d.burst(deskWrite{c.write.do, c.write.fields})
+			got, want, wantOps := outcome(), string(c.want), before+1
 			if c.want == "" {
-				wantOps++
+				want, wantOps = "ok", before+2
 			}
-			if denial != c.want || d.log().Count() != wantOps {
-				t.Errorf("want the denial %q and %d operations, got %q and %d: %v", c.want, wantOps, denial, d.log().Count(), d.g.said)
+			if got != want || d.log().Count() != wantOps {
+				t.Errorf("want %q and %d operations, got %q and %d: %v", want, wantOps, got, d.log().Count(), d.g.said)
 			}
 		})
 	}

@@ -160,3 +160,14 @@ func TestLeafWithABeaconKeepsOneBridge(t *testing.T) {
 		t.Errorf("the bridges are %v, and the link to the beacon is %v", got, r.LinkTo(9))
 	}
 }
+
+func TestEvictionAnswersNoProbe(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.Link(11)
+	r.run(time.Second)
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
+	if !l.paths.probe.IsCarried() || l.Upload().IsIdle() {
+		t.Fatal("an eviction that crossed a probe was taken for its answer")
+	}
+}

@@ -106,7 +106,9 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 			v.onWelcome(l, out)
 		}
 	case *wire.Disconnect:
-		o.onProbeAnswer(l, f.Space)
+		if !l.First(f.Space) { // a neighbour leaves unasked, and still answers a probe that has crossed its Disconnect
+			o.onProbeAnswer(l, f.Space)
+		}
 		if v := o.sharedView(l, f.Space); v != nil {
 			v.onDisconnect(l, f, out)
 		}

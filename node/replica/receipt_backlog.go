@@ -84,7 +84,7 @@ func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration
 	switch {
 	case s == nil:
 		return false
-	case !s.IsCarried() && r.overlay.MayBeSlow(): // a peer that ends a neighbourhood looks as if it had answered a probe
+	case !s.IsCarried() && r.overlay.MayBeSlow(): // a leaf's own probe looks like its answer to one
 		return now < s.SentAt()+timing.LongestSilence
 	case !s.IsCarried():
 		return now < s.SentAt()+r.cfg.Retry

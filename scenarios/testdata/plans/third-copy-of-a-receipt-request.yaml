@@ -1,5 +1,5 @@
-# Partitions and reordering hold up a connection, and an author sends a third copy of a request for a receipt while the first two are
-# on their way (delivery/bounded-repeats). It is not known yet whether the node or the checker is wrong.
+# A neighbour's Disconnect crosses a probe on a connection that is held up. If it counts as the probe's answer, the author repeats
+# requests that are still on their way (delivery/bounded-repeats).
 lgos-sim-plan: 1
 seed: 2428037543035883
 nodes: 5

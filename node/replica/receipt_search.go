@@ -10,7 +10,8 @@ import (
 )
 
 // A neighbour without room gives no receipt, and stays a neighbour. So an author whose requests go unanswered also asks the
-// peers of its passive view, a few at a time.
+// peers of its passive view, a few at a time. A leaf never becomes a neighbour, so an author that lacks neighbours asks the
+// leaves that are connected to it.
 
 const (
 	neighbourAttempts = 5 // at an operation, before other peers are asked too
@@ -37,9 +38,12 @@ func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.
 	if r.overlay.HasFixedPeers() { // a request carries its operation, which would bypass the topology
 		return
 	}
-	isAlone := len(r.overlay.Neighbours(p.space)) == 0 && !r.overlay.IsLeaf() // the overlay is dialling them already
-	isQueued := r.overlay.IsStoring() || !r.hasSharedRoom(now)                // it waits for this node's link, and not for its neighbours
-	if p.attempts <= neighbourAttempts || isAlone || isQueued || !p.entry.Strict() {
+	isQueued := r.overlay.IsStoring() || !r.hasSharedRoom(now) // it waits for this node's link, and not for its neighbours
+	if isQueued || !p.entry.Strict() {
+		return
+	}
+	candidates := r.searchCandidates(p)
+	if len(candidates) == 0 {
 		return
 	}
 	if r.searches[p.space] == nil {
@@ -47,7 +51,7 @@ func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.
 	}
 	s, until := r.searches[p.space], now+searchRetries*r.cfg.Retry
 	s.peers = slices.DeleteFunc(s.peers, func(x *searchedPeer) bool { return now > x.until })
-	s.fill(r.overlay.Holders(p.space), r.cfg.Receipts+r.cfg.Spare, until)
+	s.fill(candidates, r.cfg.Receipts+r.cfg.Spare, until)
 	r.targets = r.targets[:0]
 	for _, x := range s.peers {
 		l := r.overlay.Await(x.addr, out)
@@ -62,6 +66,24 @@ func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.
 		r.targets = append(r.targets, l)
 	}
 	r.send(p, now, out)
+}
+
+// searchCandidates returns the peers besides the neighbours that may be asked about a write now.
+func (r *Replica) searchCandidates(p *pendingWrite) (peers []step.Addr) {
+	neighbours := r.overlay.Neighbours(p.space)
+	if len(neighbours) < r.cfg.Receipts && !r.overlay.IsLeaf() {
+		for _, l := range r.overlay.Links() {
+			isNeighbour := slices.ContainsFunc(neighbours, func(k *overlay.Link) bool { return k.Peer == l.Peer })
+			if l.Open(p.space) && !l.Serves(p.space) && !isNeighbour {
+				peers = append(peers, l.Peer)
+			}
+		}
+	}
+	isAlone := len(neighbours) == 0 && !r.overlay.IsLeaf() // the overlay is dialling the passive view already
+	if p.attempts > neighbourAttempts && !isAlone {
+		peers = append(peers, r.overlay.Holders(p.space)...)
+	}
+	return peers
 }
 
 func (r *Replica) mayAskPassive(p *pendingWrite, l *overlay.Link, now time.Duration) bool {

@@ -131,7 +131,7 @@ func (b *Bounds) Observe(e *sim.Event) {
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
 		if h.lastConn = in.Conn; decode.FrameKind(in.Bytes) == decode.PushFrame {
-			h.lastPush = pushReceipts{step: e.Key}
+			h.lastPush = newPushReceipts(e, in.Bytes)
 		}
 		if l := b.pipe(e, in.Conn); l != nil {
 			b.checkReceiveRate(e, &l.rates, in.Bytes)

@@ -3,6 +3,7 @@ package resources
 import (
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -11,14 +12,25 @@ import (
 
 // pushReceipts counts the receipts that a host gave in the step in which it received a push.
 type pushReceipts struct {
-	step  sim.Key
-	count int
+	step      sim.Key
+	requested int // operations for which the push asks for a receipt
+	count     int
 }
 
-// checkReceipts checks that one push cannot make a host send any number of receipts at once. Receipts that wait for the
-// disk are limited by the queue replica.debts.
+func newPushReceipts(e *sim.Event, frame []byte) pushReceipts {
+	p := pushReceipts{step: e.Key}
+	if decode.RequestsReceipts(frame) {
+		for range decode.OpsIn(frame) {
+			p.requested++
+		}
+	}
+	return p
+}
+
+// checkReceipts checks that one push cannot make a host send any number of receipts at once. The push may also bring an
+// ancestor for which earlier requests have waited. Those, like the ones that wait for the disk, are limited by their queues.
 func (b *Bounds) checkReceipts(e *sim.Event, p *pushReceipts, n *step.Note) {
-	if n.Kind != step.NoteReceipt || p.step != e.Key {
+	if n.Kind != step.NoteReceipt || p.step != e.Key || sim.HostOf(n.Peer) != e.Key.Src || p.count == p.requested {
 		return
 	}
 	b.props.receiptsPerPush.Check()

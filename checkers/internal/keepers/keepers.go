@@ -46,7 +46,7 @@ func deadline(b *model.History, r *model.Request, end sim.End) time.Duration {
 	switch {
 	case !t.InCore(r.Host), mayBeReleased(b, r, end.At):
 		return truth.Forever
-	case !b.HasQuorum(r.Host, r.Space, canKeep), slices.ContainsFunc(placements, isOutOfReach):
+	case !b.CanAskQuorum(r.Host, r.Space, canKeep), slices.ContainsFunc(placements, isOutOfReach):
 		return truth.Forever
 	}
 	allowed := t.Liveness() + transferTime(b, r)

@@ -31,14 +31,14 @@ func (b *History) CoreLacksQuorum(author sim.HostID, space decode.Key) bool {
 	if len(placements) > 0 {
 		return slices.ContainsFunc(placements, b.coreLacksBeacons)
 	}
-	return b.Truth.HasLastingFaults() && !b.HasQuorum(author, space, b.servesSpace(space))
+	return b.Truth.HasLastingFaults() && !b.CanAskQuorum(author, space, b.servesSpace(space))
 }
 
 // TooFarFromReplicas reports whether, in a space without beacons, an author needs the receipt of a replica to which it can
 // never connect. Other hosts forward an operation, but no receipt.
 func (b *History) TooFarFromReplicas(author sim.HostID, space decode.Key) bool {
 	serves := b.servesSpace(space)
-	if len(b.PlacementsInForce(author, space)) > 0 || b.HasQuorum(author, space, serves) {
+	if len(b.PlacementsInForce(author, space)) > 0 || b.CanAskQuorum(author, space, serves) {
 		return false
 	}
 	isTooFar := func(h sim.HostID) bool { return h != author && serves(h) && b.Truth.NeverConnect(author, h) }
@@ -53,20 +53,30 @@ func (b *History) servesSpace(space decode.Key) func(sim.HostID) bool {
 }
 
 // HasQuorum reports whether the hosts that pass a test suffice for an author's writes in a space: a quorum of each placement in
-// force or, without beacons, enough other hosts for the receipts. Those must be near enough to connect to the author, and in a fixed
-// topology be linked to it.
+// force or, without beacons, enough other hosts for the receipts.
 func (b *History) HasQuorum(author sim.HostID, space decode.Key, passes func(sim.HostID) bool) bool {
 	if placements := b.PlacementsInForce(author, space); len(placements) > 0 {
 		return QuorumsMet(placements, passes)
 	}
 	missing := b.Truth.Receipts
 	for h := sim.HostID(1); missing > 0 && int(h) <= len(b.Truth.Hosts); h++ {
-		mayBeAsked := b.Truth.Links == nil || slices.Contains(b.Truth.Links(space, author), h)
-		if h != author && mayBeAsked && passes(h) && !b.Truth.NeverConnect(author, h) {
+		if h != author && passes(h) {
 			missing--
 		}
 	}
 	return missing == 0
+}
+
+// CanAskQuorum is HasQuorum for what an author must achieve. Without beacons, it counts only the hosts that are near enough to
+// connect to the author, and in a fixed topology are linked to it.
+func (b *History) CanAskQuorum(author sim.HostID, space decode.Key, passes func(sim.HostID) bool) bool {
+	if placements := b.PlacementsInForce(author, space); len(placements) > 0 {
+		return QuorumsMet(placements, passes)
+	}
+	return b.HasQuorum(author, space, func(h sim.HostID) bool {
+		isLinked := b.Truth.Links == nil || slices.Contains(b.Truth.Links(space, author), h)
+		return isLinked && passes(h) && !b.Truth.NeverConnect(author, h)
+	})
 }
 
 // SkipQuorumLost is the reason to skip what only beacons that have lost their disks' contents may have known.

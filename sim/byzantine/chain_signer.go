@@ -56,8 +56,21 @@ func (p *chainSigner) sign(x *unsignedOp) []byte {
 }
 
 // publish signs an operation and pushes it to all neighbours as a Byzantine action of the given kind.
+//
+// It shows a certificate to the checkers at once. One that overtakes a forced checkpoint changes which beacons an honest host
+// needs from the step that applies it, and the checkers verify that host's replies before the next sample.
 func (p *chainSigner) publish(kind string, x *unsignedOp, out *step.Effects) {
-	p.pushToAll(p.log.ID, kind, p.sign(x), out)
+	signed := p.sign(x)
+	if x.draft.Kind == op.RightsCheckpoint {
+		noteAuthored(p.last, signed, out)
+	}
+	p.pushToAll(p.log.ID, kind, signed, out)
+}
+
+// noteAuthored adds an operation to the checkers' history, which would otherwise learn it from a sample of an honest host.
+func noteAuthored(id op.ID, signed []byte, out *step.Effects) {
+	n := out.Note(step.NoteAuthored)
+	n.Op, n.Data = id, signed
 }
 
 // draftVertex drafts a new vertex with a title.

@@ -105,7 +105,6 @@ func (b *thiefState) onEntry(l *wrapper, log *journal.Log, e *journal.Entry, out
 // noteShare shows a key share to the checkers at once. Honest hosts may derive the keys of tasks from it before the next sample.
 func noteShare(d op.Draft, id op.ID, signed []byte, out *step.Effects) {
 	if d.Kind == op.KeysShare {
-		n := out.Note(step.NoteAuthored)
-		n.Op, n.Data = id, signed
+		noteAuthored(id, signed, out)
 	}
 }

@@ -1,5 +1,5 @@
-# The voters overtake a forced checkpoint, and a Byzantine one publishes their certificate. The checkers learn it only at the next sample, and
-# must still see that writes need the lost beacons again (convergence/file-becomes-durable).
+# The voters overtake a forced checkpoint, and a Byzantine one publishes their certificate. The checkers
+# must see that writes need the lost beacons again (convergence/file-becomes-durable).
 lgos-sim-plan: 1
 seed: 2307507303348882
 nodes: 15

@@ -155,7 +155,12 @@ func (e *ending) checkCopies(u *upload) {
 	}
 	span := t.Liveness() + e.transferTime(u.size)
 	source := slices.ContainsFunc(keepers, func(h sim.HostID) bool { return has(h) && e.keeps(h) })
-	if !e.onBeacons(u) || !source || e.end.Cut != "" || t.Calm+span > e.end.At+e.transferTime(0) {
+	if !e.onBeacons(u) || !source {
+		return
+	}
+	start := max(t.Calm, u.durableAt) // before that, the content may still be crossing its author's uplink
+	if e.end.Cut != "" || start+span > e.end.At+e.transferTime(0) {
+		p.Skip("not due by the end")
 		return
 	}
 	for _, h := range keepers {

@@ -21,8 +21,9 @@ const maxRepeatDoublings = 3
 
 // beaconState is what a client keeps of one beacon between rounds.
 type beaconState struct {
-	agreed  int           // write rounds in which its answer has counted
-	probeAt time.Duration // it is not probed before this time
+	agreed   int           // write rounds in which its answer has counted
+	probeAt  time.Duration // it is not probed before this time
+	storedAt time.Duration // when its answer to operations last completed a round's set
 }
 
 func writeKey(number uint64) flow.Key { return flow.Key{Kind: flow.QuorumWrite, ID: number} }
@@ -65,7 +66,21 @@ func (r *round) isUnderWay() bool {
 
 // differsInPlacements reports whether a beacon has stored a write round's operations, but knew other placements than this node does.
 func (r *round) differsInPlacements(v *vote) bool {
-	return v.answered && len(v.named) == len(r.set) && len(v.unknown) == 0 && v.epoch != r.space.epoch
+	return r.isStoredBy(v) && len(v.unknown) == 0 && v.epoch != r.space.epoch
+}
+
+// isStoredBy reports whether a beacon has named all the operations of a write round.
+func (r *round) isStoredBy(v *vote) bool { return v.answered && len(v.named) == len(r.set) }
+
+// noteStored records when a beacon has stored a write round. An answer that only reports placements is no such progress.
+func (r *round) noteStored(v *vote, f *wire.Answer) {
+	if r.topic != wire.TopicOps || f.IDs.Len() == 0 {
+		return
+	}
+	r.gather()
+	if r.isStoredBy(v) {
+		r.space.stateOf(v.beacon).storedAt = v.answeredAt
+	}
 }
 
 // hasSetback reports whether a beacon is overdue in a write round, or has answered without agreeing.
@@ -86,12 +101,29 @@ func (q *Quorums) patience() time.Duration {
 	return timing.Retry
 }
 
-// followsAnother reports whether a write round has later operations than another of its space. A beacon cannot agree to it before
-// it has those.
-func (q *Quorums) followsAnother(r *round) bool {
-	return slices.ContainsFunc(q.rounds, func(other *round) bool {
-		isWrite := other.space == r.space && other.topic == wire.TopicOps && len(other.set) > 0
-		return isWrite && len(r.set) > 0 && byIndex(other.set[0], r.set[0]) < 0
+// follows reports whether a write round has later operations than another of its space. A beacon cannot agree to it before it has those.
+func (r *round) follows(other *round) bool {
+	isWrite := other.space == r.space && other.topic == wire.TopicOps && len(other.set) > 0
+	return isWrite && len(r.set) > 0 && byIndex(other.set[0], r.set[0]) < 0
+}
+
+// wouldRefuseAgain reports whether a beacon that has answered a write round without its operations would still lack earlier ones.
+//
+// While the beacon lacks an ancestor of the first round, it refuses all of them, so a slow host repeats only the first. Once the beacon
+// has stored a round, the others follow each other on the connection without waiting for answers. Otherwise each would cost a round
+// trip, and the last would miss its deadline on a long path.
+func (q *Quorums) wouldRefuseAgain(r *round, v *vote) bool {
+	if r.isStoredBy(v) {
+		return false
+	}
+	hasProgressed := r.space.stateOf(v.beacon).storedAt > v.answeredAt
+	return slices.ContainsFunc(q.rounds, func(earlier *round) bool {
+		if !r.follows(earlier) {
+			return false
+		}
+		ahead := earlier.vote(v.beacon)
+		arrivesFirst := ahead.number != 0 && ahead.conn == v.conn
+		return !earlier.isStoredBy(ahead) && !(hasProgressed && arrivesFirst)
 	})
 }
 
@@ -122,7 +154,7 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseQuorum(r.space, now, out)
 	lead := q.leadOf(r.space, chosen)
-	isBehind := q.host.isSlow() && q.followsAnother(r)
+	isBehind := q.host.isSlow() && slices.ContainsFunc(q.rounds, r.follows)
 	asksAll := r.hasSetback(q.patience(), now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {
@@ -146,7 +178,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(q.patience(), now):
 			q.probe(r.space, l, now, out)
 		case !isDue:
-		case v.answered && v.conn == l.Conn && isBehind: // a repeat is in vain until it has the earlier operations
+		case v.answered && v.conn == l.Conn && isBehind && q.wouldRefuseAgain(r, v):
 			r.isHeld = true
 		case q.hasRoom(l, now):
 			q.sendWrite(r, v, l, now, out)

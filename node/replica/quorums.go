@@ -209,6 +209,7 @@ func (q *Quorums) Answer(l *overlay.Link, f *wire.Answer, now time.Duration) {
 		for i := range r.votes {
 			if v := &r.votes[i]; v.conn == l.Conn && v.number == f.Number && f.Number != 0 {
 				v.record(f, now)
+				r.noteStored(v, f)
 				q.passOnAnswer(r, v)
 			}
 		}

@@ -2,9 +2,9 @@
 about: Once an author has asked all its neighbours for a receipt, it never asks any of them again.
 file: node/replica/replica.go
 find: |-
-  if r.addTargets(p, links, now); len(r.targets) < r.wanted() {
+  if r.addTargets(p, links, now); len(r.targets) < r.wantedFor(p, now) {
 replace: |-
-  if r.addTargets(p, links, now); len(r.targets) < r.wanted() && len(p.askedPeers) < len(links) {
+  if r.addTargets(p, links, now); len(r.targets) < r.wantedFor(p, now) && len(p.askedPeers) < len(links) {
 scenario: households
 nodes: 60
 seeds: 10

@@ -118,6 +118,24 @@ func (r *Replica) wanted() int {
 	return r.cfg.Receipts + r.cfg.Spare
 }
 
+// wantedFor is wanted for one write. In a backlog that advances, it only replaces the neighbours that are overdue.
+func (r *Replica) wantedFor(p *pendingWrite, now time.Duration) int {
+	if r.isAdvancing(p.space, now) {
+		return r.countMissing(p, now)
+	}
+	return r.wanted()
+}
+
+// isAdvancing reports whether a space's writes keep becoming durable, while a backlog has long been waiting for the windows. A receipt is
+// then late because of the link. The windows keep its queue too short to make the node a leaf, but spare requests do the same harm: they
+// go to neighbours that still lack the write's ancestors, and fill the shared window until those arrive.
+func (r *Replica) isAdvancing(space op.SpaceID, now time.Duration) bool {
+	const longestPause = 3 // retry periods
+	at, ok := r.durableAt[space]
+	isRecent := ok && now < at+longestPause*r.cfg.Retry
+	return isRecent && len(r.held) > 0 && r.overlay.IsDraining()
+}
+
 // holdIfBlocked queues a write that awaits too few neighbours, if a window may be the reason.
 func (r *Replica) holdIfBlocked(p *pendingWrite, now time.Duration) {
 	lacksRoom := func(l *overlay.Link) bool { return isPaced(l, p.space) && !l.Upload().HasRoom(now) }
@@ -206,9 +224,10 @@ func (r *Replica) countMissing(p *pendingWrite, now time.Duration) int {
 	return n
 }
 
-// mayWait reports whether a write's retry can be put off, because the node is a leaf and no bridge has failed it.
+// mayWait reports whether a write's retry can be put off, because the link has no room to spare and no peer has failed it.
 func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
-	return r.overlay.IsLeaf() && (p.isHeld || r.countMissing(p, now) <= 0)
+	isLinkFull := r.overlay.IsLeaf() || r.isAdvancing(p.space, now)
+	return isLinkFull && (p.isHeld || r.countMissing(p, now) <= 0)
 }
 
 // probeSilent probes the neighbours that have left requests unanswered. One that declines a receipt says nothing, so only the

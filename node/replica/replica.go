@@ -76,6 +76,8 @@ type Replica struct {
 	held     []*pendingWrite   // writes that wait for a window, oldest first
 	receipts map[step.Conn]int // ranks the connections: each receipt that counts adds one
 	searches map[op.SpaceID]*search
+
+	durableAt map[op.SpaceID]time.Duration // when an own write last became durable
 }
 
 // New returns the replication state of a node.
@@ -83,6 +85,7 @@ func New(cfg Config, o *overlay.Overlay) *Replica {
 	return &Replica{
 		cfg: cfg, overlay: o,
 		own: map[op.ID]*pendingWrite{}, receipts: map[step.Conn]int{}, searches: map[op.SpaceID]*search{},
+		durableAt: map[op.SpaceID]time.Duration{},
 	}
 }
 
@@ -152,7 +155,7 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 	p.attempts++
 	r.targets = r.targets[:0]
 	links := r.overlay.Links()
-	if r.addTargets(p, links, now); len(r.targets) < r.wanted() {
+	if r.addTargets(p, links, now); len(r.targets) < r.wantedFor(p, now) {
 		p.askedPeers = p.askedPeers[:0]
 		for _, l := range r.targets {
 			p.askedPeers = append(p.askedPeers, l.Peer)
@@ -181,6 +184,7 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link, now time.Du
 	if !p.entry.Strict() {
 		return
 	}
+	wanted := r.wantedFor(p, now)
 	for i := range links {
 		l := links[(r.turn+i)%len(links)]
 		if r.isUnderWay(p, l, now) || !r.hasRoom(p, l, now) {
@@ -188,7 +192,7 @@ func (r *Replica) addTargets(p *pendingWrite, links []*overlay.Link, now time.Du
 		}
 		_, has := slices.BinarySearch(p.from, l.Peer)
 		isUnasked := !has && !slices.Contains(p.askedPeers, l.Peer)
-		needsMore := len(r.targets) < r.wanted()
+		needsMore := len(r.targets) < wanted
 		if isUnasked && needsMore && l.Serves(p.space) && l.Roomy() {
 			r.targets = append(r.targets, l)
 			p.askedPeers = append(p.askedPeers, l.Peer)
@@ -317,6 +321,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 			continue
 		}
 		delete(r.own, id)
+		r.durableAt[p.space] = r.overlay.Now()
 		n := out.Note(step.NoteDurable)
 		n.Op = id
 		for _, a := range p.from {

@@ -37,7 +37,8 @@ type pullSession struct {
 	remaining []uint32 // entries in ascending order, so parents come first
 	packLimit int      // bytes of operations in the next pack
 
-	isTurnedAway bool // before the difference was known
+	isTurnedAway bool // the requester must get the rest elsewhere
+	isAdmitted   bool // it has begun although the node was draining a backlog
 	isOnTrial    bool // the requester may be getting the same packs elsewhere, so the first goes alone
 	isSending    bool // the requester waits for the remaining entries
 	unanswered   int  // packs that no Resume has answered
@@ -65,6 +66,7 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 		s.turnAway(p, f)
 		return
 	}
+	x.isAdmitted = s.g.overlay.IsDraining()
 	if lacks, ok := s.log.Beyond(f.Heads, f.Count); ok {
 		s.startSending(p, lacks)
 		return

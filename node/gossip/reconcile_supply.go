@@ -37,6 +37,9 @@ func (s *spaceSync) onResume(p *partner, f *wire.Resume) {
 	case x == nil:
 	case x.isTurnedAway: // the requester has taken another response for a pack
 		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
+	case s.mustYield(p):
+		x.isTurnedAway, x.isSending = true, false
+		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 	case len(x.remaining) > 0:
 		x.unanswered = max(x.unanswered-1, 0)
 		x.isSending, x.isOnTrial = true, false
@@ -144,4 +147,16 @@ func (s *spaceSync) turnsAway(p *partner) bool {
 	}
 	p.waitsSince = 0
 	return false
+}
+
+// mustYield reports whether a session must end in favour of one that is further ahead. The neighbours of a returning node all pull at
+// once, before it can know that its link is slow. Each would take a whole copy of the backlog, while its writes get one share of the link.
+// A requester that has waited for its turn keeps it, or a peer could starve it with small pulls.
+func (s *spaceSync) mustYield(p *partner) bool {
+	if p.server.isAdmitted || !s.g.overlay.IsDraining() {
+		return false
+	}
+	return slices.ContainsFunc(s.partners, func(q *partner) bool {
+		return q != p && s.isServing(q) && !s.gone(q) && q.server.isSending && len(q.server.remaining) <= len(p.server.remaining)
+	})
 }

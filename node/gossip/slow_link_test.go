@@ -116,6 +116,36 @@ func TestLeafTurnsPullsAwayOnlyWhileItsWritesAreStored(t *testing.T) {
 	}
 }
 
+// TestDrainingNodeContinuesOnePull lets three neighbours pull a backlog before the node knows that its writes are waiting.
+func TestDrainingNodeContinuesOnePull(t *testing.T) {
+	for isDraining, want := range map[bool]int{false: 3, true: 1} {
+		hub := newStar(1, 0).hub
+		hub.useViews(overlay.NeverLeaf)
+		heads, session := wire.IDsOf(hub.log.Heads()...), wire.Session{Space: hub.log.ID, Number: 1}
+		hub.write(200)
+		hub.now = time.Second
+		hub.overlay.At(hub.now)
+		for c := step.Conn(1); c <= 3; c++ {
+			hub.hear(c, wire.Append(nil, wire.V3, &wire.Pull{Session: session, Upto: uncounted, Count: 1, Heads: heads, Gently: true}))
+		}
+		hub.now += 5 * time.Second
+		hub.overlay.At(hub.now)
+		if isDraining {
+			hub.overlay.NoteUnstored()
+		}
+		continued := 0
+		for c := step.Conn(1); c <= 3; c++ {
+			hub.hear(c, wire.Append(nil, wire.V3, &wire.Resume{Session: session}))
+			if !hub.overlay.Link(c).Upload().IsIdle() {
+				continued++
+			}
+		}
+		if continued != want {
+			t.Errorf("draining: %v; %d pulls get further packs, want %d", isDraining, continued, want)
+		}
+	}
+}
+
 // TestPushesKeepToTheWindow pushes operations that are each larger than a link's first window.
 func TestPushesKeepToTheWindow(t *testing.T) {
 	c := newCaster(Flood{}, 0)

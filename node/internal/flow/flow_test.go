@@ -240,3 +240,22 @@ func TestLateAnswersThatProveNoQueue(t *testing.T) {
 		}
 	}
 }
+
+func TestSmallRequestsShareARoundTripAfterAFalseAnswer(t *testing.T) {
+	const small = 500
+	l := &line{rate: 1_000_000, roundTrip: 2700 * time.Millisecond}
+	p := l.paths(1)[0]
+	p.Send(Key{}, 0, l.now)
+	p.Answer(Key{}, l.now) // by the peer's own probe
+	for round := range 10 {
+		for p.HasRoom(l.now) {
+			l.send(p, small)
+		}
+		if got, want := len(l.due), 6; got < want {
+			t.Fatalf("%d requests in round trip %d, want at least %d", got, round, want)
+		}
+		for len(l.due) > 0 {
+			l.answerNext()
+		}
+	}
+}

@@ -171,11 +171,15 @@ func (p *Path) fitWindow(ahead int, delay, least time.Duration) {
 
 // HasRoom reports whether the window allows another request. It always allows one, since only an answer can widen the window.
 // Until a queue has shown, the paths share initialWindow: with one each, a node's first requests would fill a slow link many times over.
+//
+// The window does not apply while the whole link has less than bulkBytes under way, which cannot hold up even the slowest. It may be far
+// too small: a peer's probe that crosses the node's own looks like a fast answer, and after that the path's distance looks like a queue.
 func (p *Path) HasRoom(now time.Duration) bool {
 	if p.inFlight() == 0 || p.inFlight() < p.window {
 		return true
 	}
-	return !p.IsLimited(now) && max(p.inFlight(), p.access.inFlight()) < initialWindow
+	underWay := max(p.inFlight(), p.access.inFlight())
+	return underWay < bulkBytes || !p.IsLimited(now) && underWay < initialWindow
 }
 
 // HasRoomForPack is HasRoom for a transfer that has the peer's link to itself. Retransmissions look like a queue, and would shrink

@@ -26,6 +26,12 @@ func (s *spaceSync) startSending(p *partner, lacks []uint32) {
 	if !feature.Upgrades.InProtocol(p.link.Version) { // it would refuse these, and pull them again and again
 		x.remaining = slices.DeleteFunc(x.remaining, func(i uint32) bool { return !s.log.BeforeUpgrade(i) })
 	}
+	if len(x.remaining) > 0 && s.isCrowdedOut(p) {
+		x.isTurnedAway, x.remaining = true, nil
+		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
+		return
+	}
+	p.waitsSince = 0
 	x.isSending = true
 	x.requestedAt = s.now
 	s.sendPacks(p)
@@ -142,11 +148,36 @@ func (s *spaceSync) turnsAway(p *partner) bool {
 	}
 	isServed := func(q *partner) bool { return q != p && s.isServing(q) }
 	isSlow := s.g.overlay.MayBeSlow() || s.g.overlay.IsDraining()
-	if isSlow && s.now < p.waitsSince+timing.LongestWait && slices.ContainsFunc(s.partners, isServed) {
-		return true
+	return isSlow && s.now < p.waitsSince+timing.LongestWait && slices.ContainsFunc(s.partners, isServed)
+}
+
+// isCrowdedOut reports whether a requester must turn elsewhere although turnsAway has let its session begin.
+//
+// All peers of a returning node pull at once, before it can know that its link is slow. A first pack needs no room in a window, so
+// a slow link would queue one for each of them, and its connections would retransmit those for minutes. One unanswered pack does not
+// show a full link, since its requester may be the slow end.
+func (s *spaceSync) isCrowdedOut(p *partner) bool {
+	o := s.g.overlay
+	mayBeFull := o.MayBeSlow() || o.IsDraining() || o.Uplink().IsBlocked(s.now)
+	if !mayBeFull || s.now >= p.waitsSince+timing.LongestWait {
+		return false
 	}
-	p.waitsSince = 0
-	return false
+	unanswered := 0
+	for _, q := range s.partners {
+		if q.peerRecord != p.peerRecord && s.hasPackUnderWay(q) {
+			unanswered++
+		}
+	}
+	return unanswered > 1
+}
+
+// hasPackUnderWay reports whether a partner has yet to answer a recent pack.
+func (s *spaceSync) hasPackUnderWay(p *partner) bool {
+	x := p.server
+	if x == nil || x.pullSession == nil || s.gone(p) {
+		return false
+	}
+	return x.unanswered > 0 && s.now < x.active+timing.LongestWait
 }
 
 // mustYield reports whether a session must end in favour of one that is further ahead. The neighbours of a returning node all pull at

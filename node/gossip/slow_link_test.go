@@ -146,6 +146,40 @@ func TestDrainingNodeContinuesOnePull(t *testing.T) {
 	}
 }
 
+// TestFullLinkTurnsFurtherPullsAway has peers pull a backlog from a node that does not know its link to be slow. No pack is answered.
+func TestFullLinkTurnsFurtherPullsAway(t *testing.T) {
+	for _, c := range []struct {
+		name     string
+		earlier  []step.Conn   // that pull first
+		delay    time.Duration // until connection 3 pulls
+		isServed bool
+	}{
+		{"no answer is due yet", []step.Conn{1, 2}, 0, true},
+		{"one requester may be slow itself", []step.Conn{1}, 2 * time.Second, true},
+		{"two requesters are late", []step.Conn{1, 2}, 2 * time.Second, false},
+		{"both have long been silent", []step.Conn{1, 2}, timing.LongestWait, true},
+	} {
+		hub := newStar(0, 3).hub
+		hub.useViews(overlay.NeverLeaf)
+		heads := wire.IDsOf(hub.log.Heads()...)
+		hub.write(300)
+		pull := func(conn step.Conn, at time.Duration) (isServed bool) {
+			hub.now = at
+			hub.overlay.At(at)
+			session := wire.Session{Space: hub.log.ID, Number: 1}
+			hub.hear(conn, wire.Append(nil, wire.V3, &wire.Pull{Session: session, Upto: uncounted, Count: 1, Heads: heads}))
+			hub.flush(func(to step.Conn, b []byte) { isServed = isServed || to == conn && wire.Class(b) == wire.ClassPush })
+			return isServed
+		}
+		for _, conn := range c.earlier {
+			pull(conn, time.Second)
+		}
+		if got := pull(3, time.Second+c.delay); got != c.isServed {
+			t.Errorf("%s: served: %v, want %v", c.name, got, c.isServed)
+		}
+	}
+}
+
 // TestPushesKeepToTheWindow pushes operations that are each larger than a link's first window.
 func TestPushesKeepToTheWindow(t *testing.T) {
 	c := newCaster(Flood{}, 0)

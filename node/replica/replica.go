@@ -56,6 +56,8 @@ type owedReceipt struct {
 	space op.SpaceID
 	id    op.ID
 	conn  step.Conn
+
+	wasWaiting bool // for its parents, when it was requested
 }
 
 // Replica tracks the receipts that this node is waiting for and those that it owes.
@@ -220,22 +222,38 @@ func (r *Replica) Asked(l *overlay.Link, space op.SpaceID, e *journal.Entry, out
 		r.sendReceipts(l, space, []op.ID{e.Op.ID}, out)
 		return true
 	}
-	r.Owe(l, space, e.Op.ID)
+	r.owe(owedReceipt{space: space, id: e.Op.ID, conn: l.Conn})
 	return false
 }
 
-// Owe records a neighbour's receipt request. The operation may still be waiting for its parents.
+// Owe records a neighbour's receipt request for an operation that is waiting for its parents.
 func (r *Replica) Owe(l *overlay.Link, space op.SpaceID, id op.ID) {
-	owed := 0
-	for _, d := range r.owed {
-		if d.conn == l.Conn {
-			if owed++; d.id == id {
-				return
-			}
+	r.owe(owedReceipt{space: space, id: id, conn: l.Conn, wasWaiting: true})
+}
+
+// owe records a request, or drops one if the connection is at its limit. An honest author repeats that, but with the whole operation.
+//
+// So an admitted operation takes the place of one that waits for its parents. It needs the place only for one commit. The other may
+// keep it until a whole backlog has arrived, and each write of that backlog would have to cross the link twice.
+func (r *Replica) owe(request owedReceipt) {
+	owed, lastWaiting := 0, -1
+	for i, d := range r.owed {
+		if d.conn != request.conn {
+			continue
+		}
+		if d.id == request.id {
+			return
+		}
+		owed++
+		if d.wasWaiting {
+			lastWaiting = i
 		}
 	}
-	if r.cfg.Limits.Allows(limits.OwedReceiptsLimit, owed+1) { // an honest author repeats a request that is dropped
-		r.owed = append(r.owed, owedReceipt{space, id, l.Conn})
+	switch {
+	case r.cfg.Limits.Allows(limits.OwedReceiptsLimit, owed+1):
+		r.owed = append(r.owed, request)
+	case !request.wasWaiting && lastWaiting >= 0:
+		r.owed[lastWaiting] = request
 	}
 }
 

@@ -321,6 +321,22 @@ func TestDebtOfAWaiter(t *testing.T) {
 	}
 }
 
+// TestAdmittedOperationDisplacesAWaiter checks that a request for an operation that waits for its parents does not keep the
+// writes before it from their receipts.
+func TestAdmittedOperationDisplacesAWaiter(t *testing.T) {
+	store := op.NewStore(1 << 20)
+	author, h := newHost(1, store, 0), newHost(2, store, 1)
+	h.cfg.Limits = limits.Lower(map[string]int{"replica.debts": 1})
+	first, _, third, fourth := author.write().Op, author.write(), author.write().Op, author.write().Op
+	link := h.overlay.Link(1)
+	h.Owe(link, h.log.ID, third.ID)
+	h.Asked(link, h.log.ID, h.journal.Receive(101, first.Bytes, &h.out)[0], &h.out)
+	h.Owe(link, h.log.ID, fourth.ID)
+	if _, owed := queued(h.Replica); owed != 1 || !h.Owes(first.ID) {
+		t.Errorf("%d receipts owed; for the admitted operation: %v; want only that one", owed, h.Owes(first.ID))
+	}
+}
+
 // queued returns how many own operations wait for receipts, and how many receipts are owed.
 func queued(r *Replica) (awaiting, owed int) {
 	lengths := map[string]int{}

@@ -23,7 +23,8 @@ type owedReceipt struct {
 	event   string  // in which it was requested
 	due     sim.Key // the step in which it must be given; zero until that is known
 
-	optional bool // the host need not give it, but it may count towards the host's limit
+	optional  bool // the host need not give it, but it may count towards the host's limit
+	isApplied bool // the operation was, by the end of the request's step
 }
 
 // hostState is what the checker tracks of one host between a boot and the next crash.
@@ -35,6 +36,7 @@ type hostState struct {
 	contentSample contentSample
 	owed          []owedReceipt
 	dueCount      int              // how many of owed are due
+	applied       container.Bitset // operations that it has applied since the boot
 	found         container.Bitset // operations on its disk at boot; the checker does not see when they are applied again
 	buffered      container.Bitset // those of found that waited for their dependencies
 	unread        bool             // it has not yet reported reading found
@@ -61,10 +63,12 @@ func (d *Checker) onReceiptRequest(e *sim.Event) {
 			k.dropOwed(func(x *owedReceipt) bool { return x.tracked == p && x.conn == in.Conn })
 		}
 		x := owedReceipt{tracked: p, to: e.Key.Src, conn: in.Conn, event: e.ID(), optional: k.found.Has(p.number)}
+		x.isApplied = k.applied.Has(p.number)
 		if owedOn(k.owed, in.Conn) >= d.History.Truth.Limit(e.Host, e.Life, truth.OwedReceipts) {
 			d.props.receiptOnCommit.Skip("too many receipts owed")
 			p.noteDeclined(e.Host, e.Key.At)
 			x.optional = true // a host may drop the request, and is asked again
+			d.excuseDisplaced(e, in.Conn)
 		}
 		k.owed = append(k.owed, x)
 		if x.optional {
@@ -215,6 +219,29 @@ func (d *Checker) excuseForgotten(e *sim.Event, p *trackedOp) {
 			x.optional = true
 			p.noteDeclined(e.Host, e.Key.At)
 			d.props.receiptOnCommit.Skip("operation forgotten")
+		}
+	}
+}
+
+// noteApplied records that a host has applied an operation.
+func (k *hostState) noteApplied(e *sim.Event, p *trackedOp) {
+	k.applied.Add(p.number)
+	for i := range k.owed {
+		if x := &k.owed[i]; x.tracked == p && x.event == e.ID() {
+			x.isApplied = true
+		}
+	}
+}
+
+// excuseDisplaced handles a request beyond a connection's limit, for which some request must be dropped. The host may choose one
+// whose operation had to wait for its parents.
+func (d *Checker) excuseDisplaced(e *sim.Event, c step.Conn) {
+	for i := range d.hosts[e.Host].owed {
+		x := &d.hosts[e.Host].owed[i]
+		if x.conn == c && !x.isApplied && !x.optional {
+			x.optional = true
+			x.tracked.noteDeclined(e.Host, e.Key.At)
+			d.props.receiptOnCommit.Skip("too many receipts owed")
 		}
 	}
 }

@@ -192,6 +192,9 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 	case step.NoteApplied:
 		d.appliedAt[e.Host] = e.Key.At
 		d.onApplied(e, n.Op)
+		if p := d.tracked[n.Op]; p != nil {
+			d.hosts[e.Host].noteApplied(e, p)
+		}
 		if w := d.tracked[n.Op].source(e.Host); w != nil && w.appliedAt == 0 {
 			w.appliedAt = e.Key.At
 		}

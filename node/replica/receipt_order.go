@@ -72,7 +72,10 @@ func (r *Replica) retryInOrder(now time.Duration, out *step.Effects) {
 }
 
 // demoteOverdue ranks the neighbours that are long overdue with a write's receipt behind all others. Changing to another is costly,
-// so they get time to fetch what they lack. It reports whether there are any.
+// so they get time to fetch what they lack. It reports whether the write must be requested again.
+//
+// A neighbour that has given another receipt since the request keeps its rank. It may have dropped the request while it lacked an
+// ancestor. The next neighbour would lack all that this one has stored, so the writes that went there would only wait.
 func (r *Replica) demoteOverdue(p *pendingWrite, now time.Duration) (found bool) {
 	const patience = 3 // retry periods
 	lowest := 0
@@ -81,7 +84,11 @@ func (r *Replica) demoteOverdue(p *pendingWrite, now time.Duration) (found bool)
 	}
 	for i := range p.sent {
 		s := &p.sent[i]
-		if s.IsOpen() && s.IsOverdue(patience*r.cfg.Retry, now) && !slices.Contains(p.from, r.overlay.Link(s.conn).Peer) {
+		switch {
+		case !s.IsOpen():
+		case r.receiptAt[s.conn] > s.SentAt():
+			found = found || s.IsOverdue(r.cfg.Retry, now)
+		case s.IsOverdue(patience*r.cfg.Retry, now) && !slices.Contains(p.from, r.overlay.Link(s.conn).Peer):
 			r.receipts[s.conn] = min(r.receipts[s.conn], lowest-1)
 			found = true
 		}

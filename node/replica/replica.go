@@ -80,6 +80,7 @@ type Replica struct {
 	searches map[op.SpaceID]*search
 
 	durableAt map[op.SpaceID]time.Duration // when an own write last became durable
+	receiptAt map[step.Conn]time.Duration  // when the last receipt that counts came on each connection
 }
 
 // New returns the replication state of a node.
@@ -88,6 +89,7 @@ func New(cfg Config, o *overlay.Overlay) *Replica {
 		cfg: cfg, overlay: o,
 		own: map[op.ID]*pendingWrite{}, receipts: map[step.Conn]int{}, searches: map[op.SpaceID]*search{},
 		durableAt: map[op.SpaceID]time.Duration{},
+		receiptAt: map[step.Conn]time.Duration{},
 	}
 }
 
@@ -275,6 +277,7 @@ func (r *Replica) Decline(id op.ID) {
 // ConnDown forgets the receipts owed on a closed connection.
 func (r *Replica) ConnDown(in *step.ConnDown) {
 	delete(r.receipts, in.Conn)
+	delete(r.receiptAt, in.Conn)
 	r.owed = slices.DeleteFunc(r.owed, func(d owedReceipt) bool { return d.conn == in.Conn })
 }
 
@@ -330,6 +333,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 		}
 		p.from = slices.Insert(p.from, i, l.Peer)
 		r.receipts[l.Conn]++
+		r.receiptAt[l.Conn] = r.overlay.Now()
 		if len(r.own) > typedWrites {
 			r.overlay.NoteStored()
 			r.overlay.Uplink().Reserve(r.overlay.Now())

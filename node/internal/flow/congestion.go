@@ -33,6 +33,8 @@ type answer struct {
 	at, delay time.Duration
 	excess    time.Duration // of delay over the fastest answer on its path
 	isFirst   bool          // on its path
+
+	knowsDistance bool // the fastest answer on its path is proven to have met no queue
 }
 
 // isLate reports whether an answer has taken longer than jitter explains. Jitter grows with the distance.
@@ -64,6 +66,8 @@ func (a *Access) observeQueue(r *Request, x answer) {
 	case overtakesMuch && x.excess < PromptDelay && x.delay < 2*PromptDelay: // the queue is on the paths that it has overtaken
 		a.forgetQueue()
 	case !x.isFirst && x.excess < PromptDelay/4 && !a.IsSlow(x.at): // a distant peer is never prompt
+		a.forgetQueue()
+	case x.knowsDistance && x.excess < PromptDelay/4: // on a slow link, that needs the proof
 		a.forgetQueue()
 	case x.isLate() && a.couldQueue(r.bytesAhead(), x.at):
 		a.onQueued(r, x)

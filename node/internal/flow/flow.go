@@ -158,6 +158,7 @@ func (a *Access) onAnswer(r *Request, x answer) {
 	a.measure(r, x.delay, x.at)
 	a.observeQueue(r, x)
 	a.window.confirm(r, x)
+	a.window.fitToRoundTrip(a.delivered-r.delivered, x)
 	if r.sharedEnd > a.passed {
 		a.passed, a.passedAt = r.sharedEnd, x.at
 	}

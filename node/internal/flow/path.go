@@ -46,6 +46,7 @@ type Path struct {
 
 	pushed     pushed
 	burst      burst
+	distance   distance
 	budget     pathBudget
 	lastSentAt time.Duration // of a request
 
@@ -102,6 +103,7 @@ func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 // The queue that a request has met is its delay less the fastest answer. That answer must itself have met none. Otherwise a path
 // that opens on a full link takes the queue for distance and adds queueTarget to it, and so does each path after it. Where that may
 // have happened, the fastest answer counts only up to PromptDelay, or up to the round trip that the node's own link has shown.
+// That limit ends once the path's distance is proven. Otherwise a distant peer's answers would all be late, and keep the link slow.
 func (p *Path) Answer(key Key, now time.Duration) bool {
 	i := slices.IndexFunc(p.pending, func(r Request) bool { return r.key == key })
 	if i < 0 {
@@ -123,8 +125,10 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 		p.leastDelay = delay
 	}
 	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
-	least := p.leastDelay
-	if p.access.IsSlow(now) || !p.knowsLeast { // a new path has never seen the link without its queue
+	p.distance.measure(&r, delay)
+	least, knowsDistance := p.leastDelay, p.distance.isProven()
+	mayIncludeQueue := p.access.IsSlow(now) || !p.knowsLeast // a new path has never seen the link without its queue
+	if mayIncludeQueue && !knowsDistance {
 		least = min(least, max(PromptDelay, p.access.leastDelay()))
 	}
 	p.fitWindow(r.ahead, delay, least)
@@ -132,7 +136,8 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 		p.fitWindowToBurst(&r, delay, least, now)
 	}
 	p.updateBudget(&r, delay, now)
-	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: max(delay-least-p.rampTime(&r), 0), isFirst: isFirst})
+	excess := max(delay-least-p.rampTime(&r), 0)
+	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: excess, isFirst: isFirst, knowsDistance: knowsDistance})
 	return true
 }
 

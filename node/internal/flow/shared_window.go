@@ -142,3 +142,13 @@ func (w *sharedWindow) confirm(r *Request, x answer) {
 		w.latePeer = r.path.peer
 	}
 }
+
+// fitToRoundTrip allows twice the bytes that have passed during a round trip without a queue, as a path's own window does.
+//
+// A rate cannot open the window for a distant peer. SlowWindow in a round trip of seconds looks like the slowest link, and the node
+// sends no more until it has seen a higher rate. The distance must be proven, or a standing queue would double itself.
+func (w *sharedWindow) fitToRoundTrip(passed int64, x answer) {
+	if x.knowsDistance && x.excess < PromptDelay {
+		w.size = max(w.limit(), int(min(2*passed, maxWindow)))
+	}
+}

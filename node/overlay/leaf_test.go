@@ -171,3 +171,17 @@ func TestEvictionAnswersNoProbe(t *testing.T) {
 		t.Fatal("an eviction that crossed a probe was taken for its answer")
 	}
 }
+
+func TestPeersProbeAnswersNoGrant(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.accept(15, 15, false)
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Welcome{Space: theSpace}, &r.out)
+	if l.Upload().IsIdle() {
+		t.Fatal("the peer's own probe was taken for the answer to a grant")
+	}
+	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
+	if !l.Upload().IsIdle() {
+		t.Fatal("the refusal was not taken for the answer to a grant")
+	}
+}

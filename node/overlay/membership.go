@@ -101,14 +101,12 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 			v.onNeighbour(l, f, out)
 		}
 	case *wire.Welcome:
-		o.onProbeAnswer(l, f.Space)
+		o.noteWelcome(l, f.Space)
 		if v := o.sharedView(l, f.Space); v != nil {
 			v.onWelcome(l, out)
 		}
 	case *wire.Disconnect:
-		if !l.First(f.Space) { // a neighbour leaves unasked, and still answers a probe that has crossed its Disconnect
-			o.onProbeAnswer(l, f.Space)
-		}
+		o.noteDisconnect(l, f.Space)
 		if v := o.sharedView(l, f.Space); v != nil {
 			v.onDisconnect(l, f, out)
 		}

@@ -91,33 +91,38 @@ func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
 		o.sendNeighbour(l, &wire.Neighbour{Space: l.active[0]}, out)
 		return
 	}
-	o.registerProbe(l, l.Shared[0])
+	o.registerProbe(l, grantKey(l.Shared[0]))
 	l.paths.isGrant = true
 	o.Send(l, step.Reliable, &wire.Welcome{Space: l.Shared[0]}, out)
 }
 
 // sendNeighbour sends any neighbour request. Each counts as a probe, since an answer does not say to which it belongs.
 func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
-	o.registerProbe(l, f.Space)
+	o.registerProbe(l, requestKey(f.Space))
 	o.Send(l, step.Reliable, f, out)
 }
 
-func (o *Overlay) registerProbe(l *Link, space op.SpaceID) {
+func (o *Overlay) registerProbe(l *Link, key flow.Key) {
 	if l.paths.probe == nil {
 		l.paths.probe = new(flow.Request)
 	}
 	l.paths.isGrant = false
-	*l.paths.probe = l.Upload().Send(probeKey(space), 0, o.now)
+	*l.paths.probe = l.Upload().Send(key, 0, o.now)
 	if o.hasBacklog() {
 		o.awaitProbe(l)
 	}
 }
 
-func probeKey(space op.SpaceID) flow.Key {
+// requestKey identifies the probes that are neighbour requests, and grantKey those that are grants.
+func requestKey(space op.SpaceID) flow.Key {
 	return flow.Key{Kind: flow.Probe, ID: binary.LittleEndian.Uint64(space[:])}
 }
 
-// withdrawCrossedProbe handles a neighbour request that this node refuses. The peer takes a probe that has crossed it for the grant, and
+func grantKey(space op.SpaceID) flow.Key {
+	return flow.Key{Kind: flow.Probe, ID: ^requestKey(space).ID}
+}
+
+// withdrawCrossedProbe handles a peer's request to become a neighbour. The peer takes a probe that has crossed it for the grant, and
 // does not answer. Each later answer would then count for an earlier probe.
 func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
 	if l.paths.isGrant && space == l.Shared[0] {
@@ -126,8 +131,24 @@ func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
 	}
 }
 
-func (o *Overlay) onProbeAnswer(l *Link, space op.SpaceID) {
-	if path := l.paths.up; path != nil && path.Answer(probeKey(space), o.now) {
+// Peers also send both kinds of answer unasked, so each counts only for the probes that it can answer. A wrong match would make
+// requests seem to have passed that are still on their way.
+
+// noteWelcome takes a Welcome, which answers only a request. Otherwise it is the peer's own probe.
+func (o *Overlay) noteWelcome(l *Link, space op.SpaceID) {
+	if path := l.paths.up; path != nil && path.Answer(requestKey(space), o.now) {
+		o.noteRoundTrip(l)
+	}
+}
+
+// noteDisconnect takes a Disconnect, which refuses a request or declines a grant. From a neighbour it is an eviction, and a probe
+// that has crossed it is still answered.
+func (o *Overlay) noteDisconnect(l *Link, space op.SpaceID) {
+	path := l.paths.up
+	if path == nil || l.First(space) {
+		return
+	}
+	if path.Answer(path.Older(requestKey(space), grantKey(space)), o.now) {
 		o.noteRoundTrip(l)
 	}
 }

@@ -84,7 +84,7 @@ func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration
 	switch {
 	case s == nil:
 		return false
-	case !s.IsCarried() && r.overlay.MayBeSlow(): // a leaf's own probe looks like its answer to one
+	case !s.IsCarried() && r.overlay.MayBeSlow(): // a peer's probe that crosses a neighbour request looks like its answer
 		return now < s.SentAt()+timing.LongestSilence
 	case !s.IsCarried():
 		return now < s.SentAt()+r.cfg.Retry

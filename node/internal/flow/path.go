@@ -141,6 +141,16 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	return true
 }
 
+// Older returns whichever of two keys has the older request under way. If neither has one, it returns the first.
+func (p *Path) Older(a, b Key) Key {
+	for i := range p.pending {
+		if key := p.pending[i].key; key == a || key == b {
+			return key
+		}
+	}
+	return a
+}
+
 // Withdraw forgets a request that will get no answer. The next answer covers its bytes.
 func (p *Path) Withdraw(request *Request) {
 	p.pending = slices.DeleteFunc(p.pending, func(r Request) bool { return r.end == request.end })

@@ -47,12 +47,24 @@ func (o *ProjectionOracle) withCause(v report.Violation, i int, r *model.Request
 	return Blame(o.invariants[i], v, missed)
 }
 
+// StateDefect returns the known defect by which the host's release may read what a request names in another way, or nil.
+type StateDefect func(s *Scene, f Values) *truth.KnownGap
+
+// defectOfState returns the known defect by which a request's host may derive another state from a scene's operations, or nil.
+func (o *ProjectionOracle) defectOfState(r *model.Request, s *Scene) *truth.KnownGap {
+	defect := o.history.DefectOfSecondCopies(r.Host, r.Life, r.Space)
+	if defect != nil || o.spec.Defect == nil {
+		return defect
+	}
+	return o.spec.Defect(s, As[Values](r.Body))
+}
+
 // EffectDefect returns the known defect of the host's release that explains the wrong effect of a write, or nil.
 type EffectDefect func(before, after *Scene, f Values, o *model.Operation) *truth.KnownGap
 
 // defectOfEffect returns the known defect that explains why a signed operation does not do what its request asks, or nil.
 func (o *ProjectionOracle) defectOfEffect(r *model.Request, before, after *Scene, signed *model.Operation) *truth.KnownGap {
-	defect := o.history.DefectOfSecondCopies(r.Host, r.Life, r.Space)
+	defect := o.defectOfState(r, before)
 	find := o.spec.Writes[r.Kind].Defect
 	if defect != nil || find == nil {
 		return defect

@@ -32,6 +32,7 @@ type Projection struct {
 	// Conceals reports whether no view may tell the user of a live element. It guards the fields that a reply adds; nil stands for false.
 	Conceals func(s *Scene, e ID) bool
 
+	Defect    StateDefect                     // may be nil
 	NewOracle func(Env, *report.Table) Oracle // for further checks; may be nil
 }
 

@@ -94,7 +94,7 @@ func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene, reply []byte) exp
 
 func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scene, reply []byte, want expectedView) {
 	f, where := As[Values](r.Body), OnRequest(at, r).Space(r.Space)
-	where = where.Known(o.history.DefectOfSecondCopies(r.Host, r.Life, r.Space))
+	where = where.Known(o.defectOfState(r, s))
 	fields, _ := decode.Fields(o.history.WideCBOR, reply) // a reply that is no map has no role
 	got := Values(fields)
 	role := RoleName(s.Role)
@@ -156,7 +156,7 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
 	s.Release = truth.ReleaseIn(o.history.Truth.Host(r.Host), r.Life)
 	s.write = r
-	where = where.Known(o.history.DefectOfSecondCopies(r.Host, r.Life, r.Space))
+	where = where.Known(o.defectOfState(r, s))
 	why := w.denial(s, f)
 	breaksPromise := why == "" && o.checkWriteInvariants(r, s, signed != nil)
 	switch {

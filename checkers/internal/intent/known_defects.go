@@ -1,6 +1,7 @@
 package intent
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -13,7 +14,7 @@ func (x *inspection) knownDefect(e evidence) *truth.KnownGap {
 	switch {
 	case known != nil:
 	case len(e.misplaced) > 0:
-		known = x.ignoredPendingEdit(e.misplaced...)
+		known = cmp.Or(x.ignoredPendingEdit(e.misplaced...), x.movedTextOfLoser(e.misplaced))
 	case e.repetition != nil:
 		known = x.keptRepetition(e.original, e.repetition)
 	}
@@ -42,6 +43,25 @@ func (x *inspection) ignoredPendingEdit(characters ...rune) *truth.KnownGap {
 			if known != nil {
 				return known
 			}
+		}
+	}
+	return nil
+}
+
+// movedTextOfLoser returns the known defect that explains why one of some characters is misplaced, or nil: a released build shows
+// it although an accepted proposal may have deleted its block, and another accepted proposal may have been a rival of that.
+func (x *inspection) movedTextOfLoser(characters []rune) *truth.KnownGap {
+	d := x.document
+	for _, e := range d.edits {
+		if e.proposal == nil || e.op == "type" {
+			continue
+		}
+		deletes := func(value rune) bool { return d.typist(value) != nil && x.mayDelete(e, d.character(value)) }
+		mayBeRival := func(other *edit) bool {
+			return other.proposal != nil && other.proposal != e.proposal && other.mayCount()
+		}
+		if slices.ContainsFunc(characters, deletes) && slices.ContainsFunc(d.edits, mayBeRival) {
+			return truth.GapIn(&x.truth.Hosts[x.host-1], x.life, truth.MovesTextOfLosers)
 		}
 	}
 	return nil

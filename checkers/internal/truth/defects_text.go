@@ -14,6 +14,9 @@ const ShowsSecondCopies Gap = "shows-second-copies"
 // SplitRevealsText is a defect of apply_block_op in text that was typed into a deleted block.
 const SplitRevealsText Gap = "split-reveals-text"
 
+// MovesTextOfLosers is a defect of the views of a document in which an accepted proposal first lost against a rival, and then counts.
+const MovesTextOfLosers Gap = "moves-text-of-losers"
+
 // ExtendsMarksAtEnd is a defect of edit_text at the end of a text in which one name is used both with and without growth.
 const ExtendsMarksAtEnd Gap = "extends-marks-at-end"
 
@@ -32,6 +35,14 @@ func textDefects() (rows []KnownGap) {
 			What:       "reveals a deleted block's text when it splits what an older or Byzantine node has typed into that block",
 			Properties: []string{"convergence/editor-requests"},
 			Instead:    "All replicas show the same blocks.",
+		}, KnownGap{
+			Gap: MovesTextOfLosers, Build: build, FixedIn: "after " + released.V06,
+			What: "shows text in the previous block if it was typed while a proposal that now deletes its block was losing against a rival",
+			Properties: []string{
+				"convergence/editor-views", "convergence/editor-proposals", "convergence/editor-versions", "convergence/editor-requests",
+				"intent/typed-text-in-place", "intent/untouched-blocks",
+			},
+			Instead: "Replicas have the same operations.",
 		})
 	}
 	for _, build := range []string{released.V04, released.V05} {

@@ -17,7 +17,7 @@ func App() apps.App {
 	line, limit := apps.Validator(apps.ElementID), apps.IntRange(1, 1000)
 	document := apps.Fields{"document": apps.ElementID}
 	return apps.Projection{
-		Name: "editor", Types: types(), Writes: writes(), Invariants: invariants(),
+		Name: "editor", Types: types(), Writes: writes(), Invariants: invariants(), Defect: lineDefect,
 		Meanings: apps.Meanings{
 			"document":   "the document",
 			"op":         "insert, delete, split, merge, annotate or type; from release 5 also " + strings.Join(strings.Fields(laterOps), ", "),

@@ -162,6 +162,9 @@ type history struct {
 	losers    map[apps.ID]bool
 	proposed  map[apps.ID][]proposedEdit
 	overruled map[*model.Operation]bool // the merged changes of branches that lose, which count as undone
+
+	losersFor map[*model.Operation]map[apps.ID]bool // see lostFor
+	metLoser  bool                                  // saw was asked about a proposal that an author had seen accepted, but losing
 }
 
 type toggle struct {
@@ -173,7 +176,7 @@ func newHistory(s *apps.Scene, document, line apps.ID, past *opSet) *history {
 	h := &history{
 		scene: s, document: document, past: past, pending: map[*model.Operation]bool{}, proposals: map[*model.Operation]apps.ID{},
 		changes: map[*model.Operation][]change{}, toggles: map[*model.Operation]toggle{}, pasts: map[*model.Operation]container.Bitset{},
-		proposed: map[apps.ID][]proposedEdit{}, overruled: map[*model.Operation]bool{},
+		proposed: map[apps.ID][]proposedEdit{}, overruled: map[*model.Operation]bool{}, losersFor: map[*model.Operation]map[apps.ID]bool{},
 	}
 	h.settleRivals()
 	accepted := map[apps.ID]*opSet{}
@@ -273,7 +276,13 @@ func (h *history) saw(later, earlier *model.Operation) bool {
 	if !proposed || h.proposals[later] == proposal {
 		return h.follows(later, earlier)
 	}
-	return slices.ContainsFunc(h.acceptances(proposal), func(o *model.Operation) bool { return h.follows(o, earlier) && h.follows(later, o) })
+	broughtIn := func(o *model.Operation) bool { return h.follows(o, earlier) && h.follows(later, o) }
+	if !slices.ContainsFunc(h.acceptances(proposal), broughtIn) {
+		return false
+	}
+	lost := h.lostFor(later, proposal)
+	h.metLoser = h.metLoser || lost
+	return !lost
 }
 
 // namedMarkers returns the markers that begin a leaf even if they are deleted: those that a change names, and those of recorded

@@ -1,6 +1,8 @@
 package editor
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -17,4 +19,22 @@ func splitDefect(before, after *apps.Scene, f apps.Values, o *model.Operation) *
 		return nil
 	}
 	return truth.GapOf(before.Release, truth.SplitRevealsText)
+}
+
+// lineDefect returns the known defect by which a host may lay out a line that a request reads in another way, or nil.
+func lineDefect(s *apps.Scene, f apps.Values) *truth.KnownGap {
+	defect := truth.GapOf(s.Release, truth.MovesTextOfLosers)
+	if defect == nil {
+		return nil
+	}
+	if !f.Has("document") && slices.ContainsFunc(s.All("Document"), func(e apps.ID) bool { return rebuild(s, e, e).history.metLoser }) {
+		return defect
+	}
+	for _, field := range []string{"as_of", "branch", "from", "to"} {
+		x, exists := lineIn(s, f, field)
+		if exists && x.history.metLoser {
+			return defect
+		}
+	}
+	return nil
 }

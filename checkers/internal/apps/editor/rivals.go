@@ -54,6 +54,19 @@ func (h *history) settleRivals() {
 	}
 }
 
+// lostFor reports whether a proposal loses against a rival in the causal past of an operation.
+func (h *history) lostFor(o *model.Operation, proposal apps.ID) bool {
+	if h.losersFor[o] == nil {
+		then := &history{
+			scene: h.scene, document: h.document, past: &opSet{o.Space.PastOf(o)},
+			pasts: h.pasts, proposed: map[apps.ID][]proposedEdit{},
+		}
+		then.settleRivals()
+		h.losersFor[o] = then.losers
+	}
+	return h.losersFor[o][proposal]
+}
+
 // sortByHeight sorts accepted proposals by the first checkpoint that covers one of their acceptances.
 func (h *history) sortByHeight(proposals []apps.ID) {
 	set := h.scene.Graph.Set

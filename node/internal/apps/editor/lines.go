@@ -100,14 +100,28 @@ func (l line) describeAsOf(s *kit.Space, asOf op.ID) document.Line {
 			described.Hidden = append(described.Hidden, id)
 		}
 	}
-	described.Saw = func(later, earlier op.ID) bool {
+	described.Saw = sawIn(s.WithoutMemos(), l.document, changes)
+	return described
+}
+
+// sawIn returns Line.Saw for a document with some proposed changes. Having an acceptance is not enough to see its changes: the
+// proposal may have been losing against a rival, and count only since a checkpoint or a third proposal has arrived. What was typed
+// meanwhile into a block that it deletes would otherwise pass for an older node's text, and join the previous block.
+func sawIn(s *kit.Space, doc op.Element, changes map[op.ID]change) func(later, earlier op.ID) bool {
+	losersAsOf := map[op.ID]map[op.Element]bool{}
+	return func(later, earlier op.ID) bool {
 		c, proposed := changes[earlier]
 		if !proposed || changes[later].proposal == c.proposal {
 			return s.InPastOf(earlier, later)
 		}
-		return slices.ContainsFunc(c.acceptances, func(acceptance op.ID) bool { return s.InPastOf(acceptance, later) })
+		if !slices.ContainsFunc(c.acceptances, func(acceptance op.ID) bool { return s.InPastOf(acceptance, later) }) {
+			return false
+		}
+		if losersAsOf[later] == nil {
+			losersAsOf[later] = superseded(s, doc, later)
+		}
+		return !losersAsOf[later][c.proposal]
 	}
-	return described
 }
 
 // shown returns what is kept of a line, and the function that describes the line. The main line follows the log. Any other is

@@ -127,6 +127,14 @@ func (in *instance) uncachedSpace(log *journal.Log) *Space {
 	return &Space{Me: UserOf(h, log), Key: h.Identity(), Role: h.Role(log), host: h, log: log, graph: h.Graph(log), instance: in}
 }
 
+// WithoutMemos returns the space for a reader that is kept beyond this step, when its memos may have been dropped.
+func (s *Space) WithoutMemos() *Space {
+	plain := *s
+	plain.cache = nil
+	plain.scope = nil
+	return &plain
+}
+
 // space returns a space as the signed-in user sees it now. The result is valid until the graph changes.
 func (in *instance) space(log *journal.Log) *Space {
 	if in.shared.caches[log] == nil {

@@ -107,7 +107,11 @@ func (r *Replica) hasRoom(p *pendingWrite, l *overlay.Link, now time.Duration) b
 
 // hasSharedRoom reports whether the window that all links share allows a request. A few typed writes need no room there.
 func (r *Replica) hasSharedRoom(now time.Duration) bool {
-	return len(r.own) <= typedWrites || r.overlay.Uplink().HasRoomForBacklog(r.overlay.MayBeSlow(), now)
+	up := r.overlay.Uplink()
+	if r.overlay.IsLeaf() && up.HasFewReceiptRequests() {
+		return true
+	}
+	return len(r.own) <= typedWrites || up.HasRoomForBacklog(r.overlay.MayBeSlow(), now)
 }
 
 // wanted returns how many neighbours are asked at once. A leaf has no room for spare requests.

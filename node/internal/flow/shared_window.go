@@ -61,6 +61,30 @@ func (a *Access) HasRoomForBacklog(mayBeSlow bool, now time.Duration) bool {
 	return a.awaited(timing.Retry, now) < a.window.proven() && !a.IsBlocked(now)
 }
 
+// HasFewReceiptRequests reports whether so few requests for receipts are under way that a leaf may send another, whatever its window holds.
+//
+// One large operation fills SlowWindow. If that is a pack, the next one follows its answer at once, so a peer's pull would keep the
+// writes out until it has copied them all. If it is a request, the uplink would be idle while the receipt waits in the downlink's
+// queue. That can hold a frame from each of two peers, so it takes three requests to keep the uplink busy.
+func (a *Access) HasFewReceiptRequests() bool {
+	const enough, mostBytes = 3, 4 * SlowWindow
+	requests, bytes := 0, 0
+	for _, p := range a.busy {
+		for i := range p.pending {
+			r := &p.pending[i]
+			if r.key.Kind != Receipt && r.key.Kind != Repeat {
+				continue
+			}
+			requests++
+			bytes += r.bytes
+			if requests >= enough || bytes >= mostBytes {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 // HasRoomForBeacons is HasRoomForBacklog for a leaf's writes to beacons, which are due within one round. A connection whose peer has
 // crashed would hold the window for longer than that, so it leaves out the paths that the others have overtaken.
 func (a *Access) HasRoomForBeacons(now time.Duration) bool {

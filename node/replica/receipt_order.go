@@ -19,13 +19,16 @@ const typedWrites = 2
 func (r *Replica) hasSlowBacklog() bool { return r.overlay.IsLeaf() && len(r.own) > typedWrites }
 
 // sendFirstCopies sends the held writes that no neighbour has or expects. It reports false if some must wait for a window.
+//
+// They go only to the best neighbour, even if it cannot be asked again yet. Any other may lack their ancestors, so it would give no
+// receipt, and fetch those one by one. Only demoteOverdue or a silence changes the neighbour.
 func (r *Replica) sendFirstCopies(links []*overlay.Link, now time.Duration, out *step.Effects) (done bool) {
 	for _, p := range r.held {
 		if r.isDurable(p) || !p.entry.Strict() || r.countMissing(p, now) < r.cfg.Receipts {
 			continue
 		}
-		i := slices.IndexFunc(links, func(l *overlay.Link) bool { return l.Serves(p.space) && !r.isUnderWay(p, l, now) })
-		if i < 0 {
+		i := slices.IndexFunc(links, func(l *overlay.Link) bool { return l.Serves(p.space) })
+		if i < 0 || r.isUnderWay(p, links[i], now) {
 			continue
 		}
 		if !links[i].Roomy() || !r.hasRoom(p, links[i], now) {

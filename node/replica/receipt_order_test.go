@@ -30,3 +30,20 @@ func TestStoringNeighbourKeepsItsRank(t *testing.T) {
 		t.Errorf("ranks %v, want 1 for the storing neighbour and less than 0 for the other", h.receipts)
 	}
 }
+
+// TestFirstCopyWaitsForTheBestNeighbour checks that an overdue first copy goes to no other neighbour while the best one's link carries it.
+func TestFirstCopyWaitsForTheBestNeighbour(t *testing.T) {
+	h := newHost(1, op.NewStore(1<<20), 1)
+	h.overlay.Link(1).Version = wire.V5
+	e := h.write()
+	h.Saved(h.log.ID, e, 0, time.Second, &h.out)
+	h.link(2, 102).Version = wire.V5
+	h.carry()
+	h.hold(h.own[e.Op.ID])
+	h.sendFirstCopies(h.overlay.Links(), time.Minute, &h.out)
+	h.flushBatches(&h.out)
+	h.carry()
+	if len(h.sent) > 0 {
+		t.Errorf("requests by connection: %v, want none", h.sent)
+	}
+}

@@ -88,7 +88,25 @@ func (r *Replica) searchCandidates(p *pendingWrite) (peers []step.Addr) {
 
 func (r *Replica) mayAskPassive(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
 	isPassive := l.Open(p.space) && !l.Serves(p.space)
-	return isPassive && l.Roomy() && !slices.Contains(p.from, l.Peer) && !r.isUnderWay(p, l, now)
+	needsRequest := !slices.Contains(p.from, l.Peer) && !r.isUnderWay(p, l, now)
+	return isPassive && l.Roomy() && needsRequest && r.isAmongOldest(p, l)
+}
+
+// isAmongOldest reports whether the earlier writes of a space that lack a peer's receipt leave room for one more in its link's window.
+//
+// Retries fall due in any order, and a peer can store a write only after its ancestors. If it got later ones, it would fetch its way back
+// through the backlog, and a leaf would refuse the author for what it has to buffer.
+func (r *Replica) isAmongOldest(p *pendingWrite, l *overlay.Link) bool {
+	room := l.Upload().Window()
+	for _, q := range r.waiting {
+		if q == p || room <= 0 {
+			break
+		}
+		if q.space == p.space && !r.isDurable(q) && !slices.Contains(q.from, l.Peer) {
+			room -= len(q.entry.Op.Bytes)
+		}
+	}
+	return room > 0
 }
 
 // fill gives the turn to untried peers of a passive view, until n have it. Once all are tried, it starts over.

@@ -47,13 +47,15 @@ func (r *Replica) resume(p *pendingWrite, now time.Duration, out *step.Effects) 
 	p.askedPeers = slices.DeleteFunc(p.askedPeers, func(a step.Addr) bool {
 		return !slices.ContainsFunc(links, func(l *overlay.Link) bool { return l.Peer == a && l.Serves(p.space) })
 	})
-	if len(p.askedPeers) == 0 {
-		p.askedAt = now
-	}
+	wasUnasked := len(p.askedPeers) == 0
 	r.targets = r.targets[:0]
 	isQueued := len(r.held) > 0 && len(p.askedPeers) < r.cfg.Receipts // it takes its turn
 	for i := 0; i < len(links) && len(p.askedPeers) < r.wanted() && !isQueued; i++ {
 		r.addTargets(p, links[i:i+1], now)
+	}
+	// Only a request puts the retry off. Refill comes here in every step, and only a retry asks peers that are no neighbours.
+	if wasUnasked && len(r.targets) > 0 {
+		p.askedAt = now
 	}
 	r.send(p, now, out)
 	r.holdIfBlocked(p, now)

@@ -2,6 +2,7 @@ package replica
 
 import (
 	"testing"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -63,5 +64,19 @@ func TestGroupCommit(t *testing.T) {
 	_, first := h.disk()
 	if _, rest := h.disk(); len(first) != 1 || len(rest) != 19 || len(h.commits) > 0 {
 		t.Errorf("%d, then %d are safe, and %d commits are left", len(first), len(rest), len(h.commits))
+	}
+}
+
+// TestRecoveredWriteIsRetried checks that steps in which no neighbour can be asked do not put off the retries of a recovered write.
+func TestRecoveredWriteIsRetried(t *testing.T) {
+	h := newHost(1, op.NewStore(1<<20), 0)
+	e := h.write()
+	h.Recovered([]*journal.Entry{e})
+	for second := range time.Duration(5) {
+		h.Refill(second*time.Second+time.Second/2, &h.out)
+		h.Retry((second+1)*time.Second, &h.out)
+	}
+	if got := h.own[e.Op.ID].attempts; got != 5 {
+		t.Errorf("%d attempts in 5 retry periods, want 5", got)
 	}
 }

@@ -1,5 +1,5 @@
-# Three hosts return with backlogs, and one has 128 kbit/s. Its writes cross that link in the pulls of both peers, and again in the
-# requests for their receipts (delivery/timely-delivery) (durability/eventual-durability).
+# Three hosts return with backlogs, and one has 128 kbit/s. A peer's pull must not keep that host's requests for receipts off its link,
+# and each peer must get the writes in order (delivery/timely-delivery) (durability/eventual-durability).
 lgos-sim-plan: 1
 seed: 1818441384760890
 luck: 1

@@ -185,3 +185,20 @@ func TestPeersProbeAnswersNoGrant(t *testing.T) {
 		t.Fatal("the refusal was not taken for the answer to a grant")
 	}
 }
+
+func TestOnlyOneGrantIsUnderWay(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.accept(15, 15, false)
+	isSent := func() bool {
+		before := len(r.out.List)
+		r.sendProbe(l, &r.out)
+		return len(r.out.List) > before
+	}
+	if !isSent() || isSent() {
+		t.Fatal("want one grant before the peer has reacted")
+	}
+	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
+	if !isSent() {
+		t.Fatal("no grant follows the peer's refusal")
+	}
+}

@@ -19,7 +19,7 @@ type paths struct {
 	access   *access // nil for a link that no overlay has made
 	up, down *flow.Path
 	probe    *flow.Request // the last one
-	isGrant  bool          // that probe was the grant of a slot
+	grant    *flow.Request // the probe that granted a slot, until the peer has reacted to it
 }
 
 func (p *paths) ensureAccess() *access {
@@ -86,13 +86,19 @@ func (l *Link) answersProbes() bool { return l.usesViews && len(l.Shared) > 0 }
 
 // sendProbe asks a neighbour to confirm that it is one. Any other peer is granted a slot that it has not asked for, which every
 // release declines at once.
+//
+// Only one grant is under way. A peer whose request crosses it believes that it is a neighbour until the refusal arrives, and would take
+// each further grant for the answer to a probe of its own.
 func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
 	if len(l.active) > 0 {
 		o.sendNeighbour(l, &wire.Neighbour{Space: l.active[0]}, out)
 		return
 	}
+	if l.paths.grant != nil {
+		return
+	}
 	o.registerProbe(l, grantKey(l.Shared[0]))
-	l.paths.isGrant = true
+	l.paths.grant = l.paths.probe
 	o.Send(l, step.Reliable, &wire.Welcome{Space: l.Shared[0]}, out)
 }
 
@@ -103,11 +109,8 @@ func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 }
 
 func (o *Overlay) registerProbe(l *Link, key flow.Key) {
-	if l.paths.probe == nil {
-		l.paths.probe = new(flow.Request)
-	}
-	l.paths.isGrant = false
-	*l.paths.probe = l.Upload().Send(key, 0, o.now)
+	probe := l.Upload().Send(key, 0, o.now)
+	l.paths.probe = &probe
 	if o.hasBacklog() {
 		o.awaitProbe(l)
 	}
@@ -125,10 +128,14 @@ func grantKey(space op.SpaceID) flow.Key {
 // withdrawCrossedProbe handles a peer's request to become a neighbour. The peer takes a probe that has crossed it for the grant, and
 // does not answer. Each later answer would then count for an earlier probe.
 func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
-	if l.paths.isGrant && space == l.Shared[0] {
-		l.Upload().Withdraw(l.paths.probe)
-		l.paths.probe, l.paths.isGrant = nil, false
+	if l.paths.grant == nil || space != l.Shared[0] {
+		return
 	}
+	l.Upload().Withdraw(l.paths.grant)
+	if l.paths.probe == l.paths.grant {
+		l.paths.probe = nil
+	}
+	l.paths.grant = nil
 }
 
 // Peers also send both kinds of answer unasked, so each counts only for the probes that it can answer. A wrong match would make
@@ -148,7 +155,11 @@ func (o *Overlay) noteDisconnect(l *Link, space op.SpaceID) {
 	if path == nil || l.First(space) {
 		return
 	}
-	if path.Answer(path.Older(requestKey(space), grantKey(space)), o.now) {
+	key := path.Older(grantKey(space), requestKey(space))
+	if l.paths.grant != nil && key == grantKey(l.Shared[0]) {
+		l.paths.grant = nil
+	}
+	if path.Answer(key, o.now) {
 		o.noteRoundTrip(l)
 	}
 }

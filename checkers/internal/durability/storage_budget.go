@@ -392,11 +392,15 @@ func (d *Checker) evictable(h sim.HostID, r *step.Record) bool {
 }
 
 // mayBePromised reports whether a host may keep an operation because a receipt that it was asked for covers it as an ancestor.
-// A Byzantine request may cover any. After a restart, a pinned essential may have a receipt, and a pack stays whole.
+// A Byzantine request may cover any, and so may an operation behind a Byzantine one that no sample has shown yet. After a restart,
+// a pinned essential may have a receipt, and a pack stays whole.
 func (d *Checker) mayBePromised(h sim.HostID, p *trackedOp) bool {
 	wasAsked := func(q *trackedOp) bool { return q.askedToKeep.Has(int(h)) && d.History.Resolve(q.op) }
 	covers := func(q *trackedOp) bool {
-		return wasAsked(q) && q.op.Space == p.op.Space && p.op.Index >= 0 && q.op.Space.PastOf(q.op).Has(p.op.Index)
+		if !q.askedToKeep.Has(int(h)) || decode.ToKey(q.op.Header.Space) != decode.ToKey(p.op.Header.Space) {
+			return false
+		}
+		return !d.History.Resolve(q.op) || p.op.Index >= 0 && q.op.Space.PastOf(q.op).Has(p.op.Index)
 	}
 	mayBeRecalled := d.hosts[h].found.Has(p.number) && (d.quotas[h].pinsEssentials || slices.ContainsFunc(d.authored, wasAsked))
 	return d.askedByByzantine.Has(int(h)) || mayBeRecalled || slices.ContainsFunc(d.authored[p.number:], covers)

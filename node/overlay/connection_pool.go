@@ -185,7 +185,7 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 		case !l.up:
 		case l.Version == 0 && o.now >= l.since+helloTimeout, l.probedAt > 0 && o.now >= l.probedAt+o.probeTimeout()+l.probeLead:
 			o.closeLink(l, true, out)
-		case len(l.active) > 0 || o.isLeaf && len(l.bridged) > 0 && l.answersProbes():
+		case len(l.active) > 0 || o.isLeaf && len(l.bridged) > 0 && l.AnswersProbes():
 			o.probeIfQuiet(l, out)
 		case (l.dialed && l.idle(o.now) >= idleTimeoutOutbound || l.idle(o.now) >= idleTimeoutInbound) && !o.needed(l):
 			o.closeLink(l, false, out)

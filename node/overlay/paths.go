@@ -62,7 +62,7 @@ func (o *Overlay) Now() time.Duration { return o.now }
 func (o *Overlay) Probe(l *Link, out *step.Effects) {
 	last := l.paths.probe
 	isUnderWay := last != nil && last.IsCarried() && o.now < last.SentAt()+timing.LongestWait
-	if l.answersProbes() && !isUnderWay {
+	if l.AnswersProbes() && !isUnderWay {
 		o.sendProbe(l, out)
 	}
 }
@@ -75,14 +75,15 @@ func (o *Overlay) SendData(l *Link, f wire.Frame, bytes int, out *step.Effects) 
 
 // MeasureData is the second half of SendData, for frames that have been sent already.
 func (o *Overlay) MeasureData(l *Link, bytes int, out *step.Effects) {
-	if len(l.active) == 0 && !(o.isLeaf && l.answersProbes()) {
+	if len(l.active) == 0 && !(o.isLeaf && l.AnswersProbes()) {
 		o.access.up.PushBlind(bytes, o.now)
 	} else if l.Upload().Push(bytes, o.now) {
 		o.sendProbe(l, out)
 	}
 }
 
-func (l *Link) answersProbes() bool { return l.usesViews && len(l.Shared) > 0 }
+// AnswersProbes reports whether the link's peer can be probed.
+func (l *Link) AnswersProbes() bool { return l.usesViews && len(l.Shared) > 0 }
 
 // sendProbe asks a neighbour to confirm that it is one. Any other peer is granted a slot that it has not asked for, which every
 // release declines at once.
@@ -141,9 +142,18 @@ func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
 // Peers also send both kinds of answer unasked, so each counts only for the probes that it can answer. A wrong match would make
 // requests seem to have passed that are still on their way.
 
-// noteWelcome takes a Welcome, which answers only a request. Otherwise it is the peer's own probe.
+// noteWelcome takes a Welcome, which answers only a request. From a peer that is no neighbour yet, it may be a probe that has crossed
+// the request.
 func (o *Overlay) noteWelcome(l *Link, space op.SpaceID) {
-	if path := l.paths.up; path != nil && path.Answer(requestKey(space), o.now) {
+	path := l.paths.up
+	if path == nil {
+		return
+	}
+	answer := path.AnswerInDoubt
+	if l.First(space) {
+		answer = path.Answer
+	}
+	if answer(requestKey(space), o.now) {
 		o.noteRoundTrip(l)
 	}
 }

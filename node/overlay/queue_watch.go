@@ -140,7 +140,7 @@ func (o *Overlay) probeForQueue(out *step.Effects) {
 	for i := range o.links {
 		l := o.links[(o.ticks+i)%len(o.links)]
 		isUsed := len(l.active) > 0 || o.MayBeSlow() && (len(l.bridged) > 0 || o.Pinned(l))
-		if !isUsed || !l.answersProbes() {
+		if !isUsed || !l.AnswersProbes() {
 			continue
 		}
 		o.Probe(l, out)

@@ -84,12 +84,14 @@ func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration
 	switch {
 	case s == nil:
 		return false
-	case !s.IsCarried() && r.overlay.MayBeSlow(): // a peer's probe that crosses a neighbour request looks like its answer
+	case s.IsInDoubt():
+		return true
+	case !s.IsCarried() && r.overlay.MayBeSlow(): // a repeat costs a slow link more than the wait
 		return now < s.SentAt()+timing.LongestSilence
 	case !s.IsCarried():
 		return now < s.SentAt()+r.cfg.Retry
 	}
-	return isPaced(l, p.space) || now < s.SentAt()+timing.LongestWait
+	return isPaced(l, p.space) || l.AnswersProbes() || now < s.SentAt()+timing.LongestWait
 }
 
 // hasRoom reports whether a link's window allows a request. A new write needs no room on a link that has always kept up.
@@ -238,8 +240,16 @@ func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
 // answer to a probe shows that a request may be repeated.
 func (r *Replica) probeSilent(links []*overlay.Link, now time.Duration, out *step.Effects) {
 	for _, l := range links {
-		if isMeasured(l) && l.Upload().IsSilent(r.cfg.Retry, now) {
+		if isMeasured(l) && (l.Upload().IsSilent(r.cfg.Retry, now) || r.hasRequestInDoubt(l)) {
 			r.overlay.Probe(l, out)
 		}
 	}
+}
+
+// hasRequestInDoubt reports whether a waiting write needs a further answer on a link before it may be repeated there.
+func (r *Replica) hasRequestInDoubt(l *overlay.Link) bool {
+	return l.Upload().IsInDoubt() && slices.ContainsFunc(r.waiting, func(p *pendingWrite) bool {
+		s := p.sentOn(l.Conn)
+		return s != nil && s.IsInDoubt()
+	})
 }

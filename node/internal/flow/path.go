@@ -56,6 +56,7 @@ type Path struct {
 	knowsLeast bool // a request has been answered that had no bulk before it, so leastDelay includes no queue
 	lastDelay  time.Duration
 	reachedAt  time.Duration // when the latest request that has been answered was sent
+	proven     int64         // as passed, but without the answers that are in doubt
 }
 
 // NewPath returns the path of a new connection to a peer.
@@ -116,7 +117,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 		p.pending = p.pending[i+1:]
 	}
 	p.access.delivered += r.end - p.passed
-	p.passed, p.passedAt, p.reachedAt = r.end, now, r.sentAt
+	p.passed, p.proven, p.passedAt, p.reachedAt = r.end, r.end, now, r.sentAt
 
 	delay := max(now-r.sentAt, time.Microsecond)
 	p.lastDelay = delay
@@ -140,6 +141,18 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: excess, isFirst: isFirst, knowsDistance: knowsDistance})
 	return true
 }
+
+// AnswerInDoubt is Answer for a frame that the peer may have sent unasked. It is good enough as a measurement, but not as proof
+// that the earlier requests have passed.
+func (p *Path) AnswerInDoubt(key Key, now time.Duration) bool {
+	proven := p.proven
+	isKnown := p.Answer(key, now)
+	p.proven = proven
+	return isKnown
+}
+
+// IsInDoubt reports whether the latest answer was in doubt.
+func (p *Path) IsInDoubt() bool { return p.proven < p.passed }
 
 // Older returns whichever of two keys has the older request under way. If neither has one, it returns the first.
 func (p *Path) Older(a, b Key) Key {

@@ -31,6 +31,9 @@ func (r *Request) IsOpen() bool { return r.path != nil && !r.path.closed }
 // IsCarried reports whether an open connection may still carry the request or its answer. Repeating it there would be in vain.
 func (r *Request) IsCarried() bool { return r.IsOpen() && r.path.passed < r.end }
 
+// IsInDoubt reports whether only an answer that is in doubt says that the request has passed.
+func (r *Request) IsInDoubt() bool { return r.IsOpen() && !r.IsCarried() && r.path.proven < r.end }
+
 // ReachedAt returns the latest time at which the process that got the request is known to have run.
 func (r *Request) ReachedAt() time.Duration { return r.path.reachedAt }
 

@@ -1,0 +1,62 @@
+package overlay
+
+import (
+	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/wire"
+)
+
+func TestEvictionAnswersNoProbe(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.Link(11)
+	r.run(time.Second)
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
+	if !l.paths.probe.IsCarried() || l.Upload().IsIdle() {
+		t.Fatal("an eviction that crossed a probe was taken for its answer")
+	}
+}
+
+func TestPeersProbeAnswersNoGrant(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.accept(15, 15, false)
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Welcome{Space: theSpace}, &r.out)
+	if l.Upload().IsIdle() {
+		t.Fatal("the peer's own probe was taken for the answer to a grant")
+	}
+	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
+	if !l.Upload().IsIdle() {
+		t.Fatal("the refusal was not taken for the answer to a grant")
+	}
+}
+
+func TestOnlyOneGrantIsUnderWay(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.accept(15, 15, false)
+	isSent := func() bool {
+		before := len(r.out.List)
+		r.sendProbe(l, &r.out)
+		return len(r.out.List) > before
+	}
+	if !isSent() || isSent() {
+		t.Fatal("want one grant before the peer has reacted")
+	}
+	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
+	if !isSent() {
+		t.Fatal("no grant follows the peer's refusal")
+	}
+}
+
+func TestWelcomeOfNoNeighbourIsInDoubt(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	for _, l := range []*Link{r.Link(11), r.accept(15, 15, false)} {
+		isNeighbour := l.First(theSpace)
+		r.sendNeighbour(l, &wire.Neighbour{Space: theSpace}, &r.out)
+		r.Take(l, &wire.Welcome{Space: theSpace}, &r.out)
+		if got := l.Upload().IsInDoubt(); got == isNeighbour {
+			t.Errorf("a neighbour: %v; its Welcome is in doubt: %v", isNeighbour, got)
+		}
+	}
+}

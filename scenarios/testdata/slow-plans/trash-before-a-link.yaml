@@ -35,7 +35,6 @@ scenario:
       device: laptop
       liar:
         kind: withholder
-        payloads: true
     - name: beacons
       count: 1
       all: true

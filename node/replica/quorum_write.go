@@ -27,8 +27,8 @@ func (q *Quorums) enqueue(p *pendingWrite) bool {
 // while the space has its limit of rounds are batched into the next.
 func (q *Quorums) write(s *space, now time.Duration) {
 	for len(s.unsent) > 0 && s.unsent[0].entry.Strict() && q.host.Limits.Allows(limits.QuorumWritesLimit, s.writes+1) {
-		n, most := 0, q.roundBytes(s, now)
-		for size := 0; n < min(len(s.unsent), wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= most && s.unsent[n].entry.Strict(); n++ {
+		n, most, run := 0, q.roundBytes(s, now), q.unbrokenRun(s)
+		for size := 0; n < min(run, wire.MaxBatch) && size+len(s.unsent[n].entry.Op.Bytes) <= most && s.unsent[n].entry.Strict(); n++ {
 			size += len(s.unsent[n].entry.Op.Bytes)
 		}
 		batch := slices.Clone(s.unsent[:max(n, 1)])
@@ -36,6 +36,22 @@ func (q *Quorums) write(s *space, now time.Duration) {
 		s.writes++
 		q.begin(q.writeRound(s, batch, now), now)
 	}
+}
+
+// unbrokenRun returns how many of a space's unsent operations come before the next open round. A failed round's operations are queued
+// beside much later ones. A batch of both would be repeated first, and be refused until the rounds between them are stored.
+func (q *Quorums) unbrokenRun(s *space) int {
+	run := len(s.unsent)
+	for _, r := range q.rounds {
+		if r.space != s || r.topic != wire.TopicOps || len(r.set) == 0 || byIndex(r.set[0], s.unsent[0].entry) <= 0 {
+			continue
+		}
+		isLater := func(p *pendingWrite) bool { return byIndex(p.entry, r.set[0]) > 0 }
+		if i := slices.IndexFunc(s.unsent[:run], isLater); i >= 0 {
+			run = i
+		}
+	}
+	return run
 }
 
 // roundBytes returns the size of a round's batch. The rounds of a space must together keep the link busy, so where fewer than usual

@@ -227,7 +227,8 @@ func (v *privateTasks) checkDeadline(e *sim.Event, t *task) {
 		p.Skip(skipNoSpec)
 		return
 	}
-	due := v.History.Truth.Clock(t.host, truth.Commits).Deadline(max(t.deadline(), min(v.History.SessionAt(t.host, now).From, now)), slack)
+	signedInAt := v.History.SessionAt(t.host, truth.Forever).From // not at now, when a restart may just have ended an earlier session
+	due := v.History.Truth.Clock(t.host, truth.Commits).Deadline(max(t.deadline(), min(signedInAt, now)), slack)
 	if now <= due {
 		p.Check()
 	} else {

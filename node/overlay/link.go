@@ -93,6 +93,9 @@ func (l *Link) First(s op.SpaceID) bool {
 	return l.Open(s) && !l.duplicate
 }
 
+// UsesViews reports whether both ends have membership. Otherwise neither is a leaf, and every peer is a neighbour.
+func (l *Link) UsesViews() bool { return l.usesViews }
+
 // Roomy reports whether the link has send credit, which frames that can be delayed or dropped require.
 func (l *Link) Roomy() bool { return l.credit > 0 }
 

@@ -74,7 +74,7 @@ func (r *Replica) searchCandidates(p *pendingWrite) (peers []step.Addr) {
 	if len(neighbours) < r.cfg.Receipts && !r.overlay.IsLeaf() {
 		for _, l := range r.overlay.Links() {
 			isNeighbour := slices.ContainsFunc(neighbours, func(k *overlay.Link) bool { return k.Peer == l.Peer })
-			if l.Open(p.space) && !l.Serves(p.space) && !isNeighbour {
+			if l.UsesViews() && l.Open(p.space) && !l.Serves(p.space) && !isNeighbour {
 				peers = append(peers, l.Peer)
 			}
 		}

@@ -74,18 +74,20 @@ func (it *item) blockSize(number int) int {
 	return min(it.Claim.size()-(number-1)*ChunkSize, ChunkSize)
 }
 
-// firstRequestedOf returns the block of the oldest request that a peer's store owes for an item, which may be nil. It is 0 if the
-// store owes no chunk.
-func (it *item) firstRequestedOf(peer step.Addr) (number int) {
-	if it == nil || it.download == nil {
-		return 0
+// oldestRequest returns the key of the oldest request on a path for the ping, block 0 or a chunk of an item, which may be nil.
+//
+// A store that lacks a block does not say which, so its answer proves only that this request has passed. If it counted for a later
+// one, the requests between the two would seem lost, and their answers would count for their repeats. The path is searched, and not
+// the download, since that forgets requests that are still answered.
+func (it *item) oldestRequest(path *flow.Path, id op.ID) flow.Key {
+	oldest := path.Older(requestKey(id, 0), requestKey(id, pingBlock))
+	if it == nil {
+		return oldest
 	}
-	for _, q := range it.download.inFlight {
-		if q.from.Holder == (Holder{Addr: peer}) && q.IsCarried() {
-			return q.index + 1
-		}
+	for index := range it.chunks {
+		oldest = path.Older(oldest, requestKey(id, index+1))
 	}
-	return 0
+	return oldest
 }
 
 // pathOfRequest returns the path on which a peer's store was asked for a chunk of an item, or nil. The item may be nil. Two hosts
@@ -255,7 +257,8 @@ func (s *Store) awaitRoom(d *download, x *source) {
 	}
 }
 
-// probeIfSilent pings a silent store, and reports whether it is silent. The answer shows which requests it has dropped.
+// probeIfSilent pings a silent store, and reports whether it is silent. If it has dropped requests, the answer counts for the
+// first of them, and the probe that follows settles the others; see onLacking.
 func (s *Store) probeIfSilent(d *download, x *source) bool {
 	now, path := s.Host.Now(), s.pathOf(x)
 	if x.relayed() || path == nil || !path.IsSilent(chunkTimeout, now) {

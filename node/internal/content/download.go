@@ -275,8 +275,12 @@ func (s *Store) reject(d *download, x *source) {
 // onLacking takes note that a holder does not have the content. A store is probed again, since it may be getting it.
 func (s *Store) onLacking(d *download, h Holder) {
 	x := d.find(h)
-	if x != nil {
-		x.has = false
-		s.advance(d)
+	if x == nil {
+		return
 	}
+	if x.has && x.probe.IsCarried() { // it may have dropped a request and answered the ping; block 0 would show that
+		x.probeAt = s.Host.Now()
+	}
+	x.has = false
+	s.advance(d)
 }

@@ -82,11 +82,9 @@ func (s *Store) OnFrame(peer step.Addr, path *flow.Path, log *journal.Log, body 
 			}
 		}
 	case lacking:
-		if path.Answer(requestKey(id, pingBlock), s.Host.Now()) {
-			return
-		}
-		path.Answer(requestKey(id, it.firstRequestedOf(peer)), s.Host.Now())
-		if it != nil && it.download != nil {
+		key := it.oldestRequest(path, id)
+		path.Answer(key, s.Host.Now())
+		if key != requestKey(id, pingBlock) && it != nil && it.download != nil {
 			s.onLacking(it.download, Holder{Addr: peer})
 		}
 	case seeking:

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -18,6 +19,7 @@ type busyHost struct {
 
 func (h *busyHost) Now() time.Duration          { return time.Second }
 func (h *busyHost) After(time.Duration, func()) {}
+func (h *busyHost) Schema() uint64              { return Schema }
 
 func (h *busyHost) SendDirect(_ step.Addr, _ *journal.Log, _ string, _ step.Channel, body []byte) bool {
 	if len(body) >= ChunkSize {
@@ -38,5 +40,45 @@ func TestPingBehindAQueuedChunkGetsASignOfLife(t *testing.T) {
 	s.onWant(other, nil, id, pingBlock)
 	if want := []frameKind{stillQueued, lacking}; !slices.Equal(host.sent, want) {
 		t.Errorf("sent the frames %v, want %v", host.sent, want)
+	}
+}
+
+// A store that lacks a chunk says so in the frame that also answers a ping. Each such frame proves only that one more request has
+// passed, even if the download no longer awaits that one.
+func TestLackingAnswersTheOldestRequest(t *testing.T) {
+	const holder = step.Addr(1)
+	s, id := New(Config{Host: &busyHost{}}), op.ID{1}
+	s.open(nil, id).chunks = make([][]byte, 2)
+	path := flow.NewPath(&flow.Access{}, holder)
+	var requests []flow.Request
+	for _, number := range []int{2, 0, 1, pingBlock, 1, pingBlock} {
+		requests = append(requests, path.Send(requestKey(id, number), 0, 0))
+	}
+	for answered := range requests {
+		s.OnFrame(holder, path, nil, frame(lacking, id))
+		for i, request := range requests {
+			if got, want := request.IsCarried(), i > answered; got != want {
+				t.Fatalf("after %d answers, IsCarried of request %d is %t, want %t", answered+1, i+1, got, want)
+			}
+		}
+	}
+}
+
+// If a store has dropped a request, the answer to the ping behind it reads as if it lacked the content. The download must not wait
+// to find out.
+func TestLackingBeforeAPingMakesAProbeDue(t *testing.T) {
+	const holder = step.Addr(1)
+	host, id := &busyHost{}, op.ID{1}
+	s := New(Config{Host: host})
+	it := s.open(nil, id)
+	it.chunks = make([][]byte, 1)
+	path := flow.NewPath(&flow.Access{}, holder)
+	path.Send(requestKey(id, 1), ChunkSize, 0)
+	x := s.downloadOf(it).add(Holder{Addr: holder})
+	x.has = true
+	x.probe, x.probeAt = path.Send(requestKey(id, pingBlock), 0, 0), chunkTimeout
+	s.OnFrame(holder, path, nil, frame(lacking, id))
+	if x.has || x.probeAt > host.Now() {
+		t.Errorf("the source has the content: %t, and is probed at %v; want false, and by %v", x.has, x.probeAt, host.Now())
 	}
 }

@@ -1,5 +1,9 @@
-# Four hosts form a line, and loss limits each connection to about 15 kB a second. A backlog reaches the far end late
-# (delivery/timely-delivery). It is not known yet whether the node or the checker is wrong.
+# Four hosts form the line 3-1-2-4, and loss limits each connection to 10 to 15 kB a second. A backlog reaches host 3 late
+# (delivery/timely-delivery), because the node sends operations on a connection that has already carried them. The broadcast,
+# pulls, wants and requests for receipts each send their own copy. A pull also ends at a pack that brings nothing new, and the
+# next one asks again for the packs that are still under way.
+# Host 1 sends host 3 about 1,100 kB, of which 720 kB are new. At the same rate, those alone would arrive by 75 s, and the
+# deadline is 96 s. Host 2 sends host 1 about 1,210 kB, of which 600 kB are new.
 lgos-sim-plan: 1
 seed: 3012922393595950
 nodes: 4

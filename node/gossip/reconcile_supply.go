@@ -188,6 +188,7 @@ func (s *spaceSync) mustYield(p *partner) bool {
 		return false
 	}
 	return slices.ContainsFunc(s.partners, func(q *partner) bool {
-		return q != p && s.isServing(q) && !s.gone(q) && q.server.isSending && len(q.server.remaining) <= len(p.server.remaining)
+		isOtherPull := q != p && s.isServing(q) && !s.gone(q) && q.server.isSending
+		return isOtherPull && len(q.server.remaining) <= len(p.server.remaining)
 	})
 }

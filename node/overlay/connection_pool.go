@@ -187,6 +187,7 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 			o.closeLink(l, true, out)
 		case len(l.active) > 0 || o.isLeaf && len(l.bridged) > 0 && l.AnswersProbes():
 			o.probeIfQuiet(l, out)
+			o.sendHeartbeatIfDistant(l, out)
 		case (l.dialed && l.idle(o.now) >= idleTimeoutOutbound || l.idle(o.now) >= idleTimeoutInbound) && !o.needed(l):
 			o.closeLink(l, false, out)
 		}
@@ -208,15 +209,22 @@ func (o *Overlay) probeTimeout() time.Duration {
 	return probeTimeout
 }
 
-// probeIfQuiet probes a neighbour that has been quiet for half a cycle. The answer takes one round trip, and two more if a packet
-// is lost, since that is the first retransmission timeout. A distant neighbour, which would then miss probeTimeout, is probed earlier,
+// probeShortfall returns by how much the answer to a probe would miss probeTimeout if a packet were lost, or 0. The answer takes one
+// round trip, and then two more, since that is the first retransmission timeout.
+func (o *Overlay) probeShortfall(roundTrip time.Duration) time.Duration {
+	const margin = time.Second
+	return max(3*roundTrip+margin-o.probeTimeout(), 0)
+}
+
+// quietPeriod returns how long a neighbour may be silent before it is probed.
+func (o *Overlay) quietPeriod() time.Duration { return o.cfg.Membership.Cycle / 2 }
+
+// probeIfQuiet probes a neighbour that has been silent for quietPeriod. A distant neighbour is probed earlier by its shortfall,
 // and its timeout starts at the latest time at which a near one would be probed. So whatever the estimate of the round trip, a
 // crash is noticed after a silence of at most one cycle and probeTimeout.
 func (o *Overlay) probeIfQuiet(l *Link, out *step.Effects) {
-	const margin = time.Second
-	quiet := o.cfg.Membership.Cycle / 2
-	needed := 3*l.roundTripBound() + margin
-	lead := min(max(needed-o.probeTimeout(), 0), quiet)
+	quiet := o.quietPeriod()
+	lead := min(o.probeShortfall(l.roundTripBound()), quiet)
 	if l.probedAt != 0 || o.now < l.lastHeard+quiet-lead {
 		return
 	}

@@ -48,6 +48,7 @@ type Link struct {
 	refusesUntil        time.Duration // it has refused an urgent neighbour request; it may be a leaf, whose link repeats would fill
 	helloDelay          time.Duration // from coming up until the peer's Hello
 	firstFrameDelay     time.Duration // until its next frame, which it sends only once it has this end's Hello
+	heartbeats          heartbeats    // only to a very distant peer
 	*budget                           // nil until it is up
 }
 

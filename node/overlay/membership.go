@@ -115,7 +115,9 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 			v.onForwardJoin(l, f, out)
 		}
 	case *wire.Shuffle:
-		if v := o.viewForWalk(l, f.Space); v != nil {
+		if isHeartbeat(f) {
+			o.onHeartbeat(l, f, out)
+		} else if v := o.viewForWalk(l, f.Space); v != nil {
 			v.onShuffle(l, f, out)
 		}
 	default:
@@ -134,10 +136,15 @@ func (o *Overlay) sharedView(l *Link, s op.SpaceID) *view {
 // viewForWalk returns the view in which a random walk continues, or nil unless it came from a neighbour that is within
 // its rate limit.
 func (o *Overlay) viewForWalk(l *Link, s op.SpaceID) *view {
-	if !l.First(s) || !l.walks.take(o.now, o.cfg.Membership.Cycle/maxWalksPerCycle, maxWalksPerCycle) {
+	if !l.First(s) || !o.allowsWalk(l) {
 		return nil
 	}
 	return o.view(s)
+}
+
+// allowsWalk counts a walk from a peer, and reports whether it is within the peer's rate limit.
+func (o *Overlay) allowsWalk(l *Link) bool {
+	return l.walks.take(o.now, o.cfg.Membership.Cycle/maxWalksPerCycle, maxWalksPerCycle)
 }
 
 // Tick does the periodic work of membership: it maintains the links, and shuffles once per Cycle. Call Maintain

@@ -96,7 +96,7 @@ func (v *view) onNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 	}
 	v.Send(l, step.Reliable, &wire.Welcome{Space: v.space}, out)
 	v.addActive(l, w != nil && w.outbound, out)
-	if f.Join && l.walks.take(v.now, v.cfg.Membership.Cycle/maxWalksPerCycle, maxWalksPerCycle) {
+	if f.Join && v.allowsWalk(l) {
 		v.announce(l, out)
 	}
 }

@@ -1,4 +1,5 @@
-# Two distant hosts have an idle link that loses packets. They drop each other as neighbours for some seconds (overlay/connectivity).
+# Two hosts have an idle link with a round trip of 4.6 s. A lost packet holds up the reliable channel for longer than a probe may take, so
+# only heartbeats keep them from dropping each other (overlay/connectivity).
 lgos-sim-plan: 1
 seed: 3307599032174485
 nodes: 2

@@ -73,6 +73,7 @@ type link struct {
 	wanted       container.Bitset // operations that the peer has requested by id and has not been sent yet
 	wantedOthers int              // how many ids that are no honest operation's the peer has wanted, and not been sent
 	secondCopies container.Bitset // the operations that both a want and a pull asked for, and that were sent once
+	carried      container.Bitset // those that were sent in any frame, and that no finished pull has omitted since
 }
 
 type spacePeer struct {
@@ -249,6 +250,7 @@ func (r *Checker) onPacket(e *sim.Event, h *hostState, in *step.Packet) {
 func (r *Checker) onSend(e *sim.Event, h *hostState, out *step.Send) {
 	class, f := decode.OpenV3Frame(out.Bytes)
 	kind, space := decode.FrameKind(out.Bytes), decode.Key{}
+	r.noteCarried(e, out)
 	switch {
 	case class >= frontierClass && class <= resumeClass:
 		space = decode.ToKey(f.Take(32))

@@ -78,6 +78,29 @@ func TestExactPullPasses(t *testing.T) {
 	}
 }
 
+// TestEarlierCopyCountsForOnePull sends the missing operation before pulls that omit it.
+func TestEarlierCopyCountsForOnePull(t *testing.T) {
+	cases := map[string]struct {
+		from  sim.HostID
+		pulls int
+		fails bool
+	}{"one pull": {2, 1, false}, "two pulls": {2, 2, true}, "another connection": {3, 1, true}}
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			s := newSession(t)
+			s.Send(c.from, 1, checktest.FrameWriter{Version: 2}.Push(s.Space, 0, s.missing))
+			for range c.pulls {
+				s.pull(2)
+				s.progress(pullDone)
+			}
+			isIncomplete := func(v sim.Violation) bool { return v.Property == "reconciliation/complete-supply" }
+			if got := slices.ContainsFunc(s.Finish()["reconciliation"].Violations, isIncomplete); got != c.fails {
+				t.Errorf("the supply is incomplete: got %t, want %t", got, c.fails)
+			}
+		})
+	}
+}
+
 // TestMalformedPullOpensNothing checks that a malformed pull neither replaces the open one nor may be answered.
 func TestMalformedPullOpensNothing(t *testing.T) {
 	const wellFormed = "\x02\x64\x02saltsalt\x00\x00"

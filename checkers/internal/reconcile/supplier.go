@@ -311,7 +311,20 @@ func (r *Checker) pullsInWindow(e *sim.Event, s *supply) (count int) {
 	return count
 }
 
-// checkDone checks that nothing is left to send when a supplier reports a pull as done.
+// noteCarried records the operations in a reliable frame of any layer.
+func (r *Checker) noteCarried(e *sim.Event, out *step.Send) {
+	if out.Channel != step.Reliable {
+		return
+	}
+	for raw := range r.History.PushedOps(decode.OpsIn(out.Bytes)) {
+		if o := r.bySuffix[suffix(raw)]; o != nil {
+			r.link(e.Host, out.Conn, decode.ToKey(o.Header.Space)).carried.Add(o.Number)
+		}
+	}
+}
+
+// checkDone checks that nothing is left to send when a supplier reports a pull as done. An earlier copy on the connection arrives
+// before that report, so it counts. It counts for one pull only: a peer that asks again has dropped it.
 func (r *Checker) checkDone(e *sim.Event, l *link) {
 	s, p := l.supply, r.props.completeSupply
 	if s.open = false; !s.known {
@@ -319,9 +332,10 @@ func (r *Checker) checkDone(e *sim.Event, l *link) {
 		return
 	}
 	for _, n := range s.must.Members() {
-		if r.History.MayRefuse(l.peer, s.pullerLife, r.byNumber[n]) {
+		if l.carried.Has(n) || r.History.MayRefuse(l.peer, s.pullerLife, r.byNumber[n]) {
 			s.must.Remove(n)
 		}
+		l.carried.Remove(n)
 	}
 	p.Check()
 	switch {

@@ -4,7 +4,7 @@ find: "isTurnedAway := s.g.overlay.IsStoring()"
 replace: "isTurnedAway := false"
 also:
   - file: node/gossip/reconcile_supply.go
-    find: "x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now)"
+    find: "x.unanswered == 0 || !x.awaitsResume(s.now) && s.hasRoomForPack(p)"
     replace: "x.unanswered < 4"
   - file: node/gossip/reconcile_supply.go
     find: "min(x.packLimit, path.FrameBytes(s.now))"

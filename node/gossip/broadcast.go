@@ -43,6 +43,7 @@ type Broadcast struct {
 	busy       []*Peer       // peers with a non-empty outbox
 	announceAt time.Duration // when the batched announcements are sent; 0 if there are none
 	carried    []carriedOp   // empty between steps
+	copies     copyRecords
 
 	now time.Duration
 	out *step.Effects
@@ -53,7 +54,7 @@ type Broadcast struct {
 
 // NewBroadcast returns the Broadcast of a node with no neighbours.
 func NewBroadcast(p Policy, store *op.Store, j *journal.Journal, o *overlay.Overlay, random *rand.Rand) *Broadcast {
-	return &Broadcast{policy: p, store: store, journal: j, overlay: o, random: random}
+	return &Broadcast{policy: p, store: store, journal: j, overlay: o, random: random, copies: copyRecords{}}
 }
 
 // Begin starts a step of the node, and Flush ends it. All other methods must be called between the two.
@@ -175,7 +176,7 @@ func (b *Broadcast) Control(l *overlay.Link, f wire.Frame) {
 			for _, m := range f.Ops {
 				if e, ok := t.log.Find(m.ID); ok && b.overlay.Grants(l, len(e.Op.Bytes)) {
 					p.cancel(m.ID)
-					t.enqueue(p, queuedOp{op: e.Op, hops: m.Hops})
+					t.enqueue(p, queuedOp{op: e.Op, entry: e.Index, hops: m.Hops, isRequested: true})
 				}
 			}
 		}

@@ -48,6 +48,7 @@ type Gossip struct {
 	responses   []summaryProgress
 	targets     []*overlay.Link
 	ops         [][]byte
+	copies      copyRecords // shared with the Broadcast and the Reconciler
 
 	broadcast *Broadcast // handles the links of protocol 3
 }
@@ -86,13 +87,14 @@ type summaryProgress struct {
 
 // New returns the Gossip of a node with no operations.
 func New(cfg Config, j *journal.Journal, o *overlay.Overlay) *Gossip {
-	return &Gossip{cfg: cfg, journal: j, overlay: o, roundRobins: map[op.SpaceID]*roundRobin{}}
+	return &Gossip{cfg: cfg, journal: j, overlay: o, roundRobins: map[op.SpaceID]*roundRobin{}, copies: copyRecords{}}
 }
 
 // Beside sets the Broadcast to which Push publishes local operations and those from peers on older releases.
 func (g *Gossip) Beside(b *Broadcast) {
 	g.broadcast = b
 	b.limits = g.cfg.Limits
+	b.copies = g.copies
 }
 
 // Push sends new operations of one space to neighbours other than the one they came from.

@@ -33,8 +33,11 @@ type outbox struct {
 
 // queuedOp is an operation and its hop count on arrival at the peer.
 type queuedOp struct {
-	op   *op.Operation
-	hops uint16
+	op    *op.Operation
+	entry uint32
+	hops  uint16
+
+	isRequested bool // by the peer, perhaps because it could not resolve a reference
 }
 
 func priority(o *op.Operation) int {
@@ -50,7 +53,7 @@ func priority(o *op.Operation) int {
 // Push sends an operation to a peer as soon as the link has credit and nothing more urgent is queued. If the queue
 // overflows, the least urgent operations are announced instead.
 func (t *Topic) Push(p *Peer, r *Rumour) {
-	t.enqueue(p, queuedOp{op: r.Entry.Op, hops: r.Mention().Hops})
+	t.enqueue(p, queuedOp{op: r.Entry.Op, entry: r.Entry.Index, hops: r.Mention().Hops})
 }
 
 // Announce announces an operation to a peer, in the next batch for which the link has credit.
@@ -124,13 +127,15 @@ func (b *Broadcast) send() {
 
 // holdsBack reports whether a peer's copies must wait for the window of its link, or for small ones there in any space. Without
 // the window, the neighbours of a slow peer would fill its downlink for minutes before it could leave the mesh.
+//
+// Large copies also wait for the peer's pull. It would lack their ancestors until then, and its causal buffer may not keep them.
 func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
 	if priority != priorityRights && p.Link.Upload().RoomForPushes(b.now) <= 0 {
 		b.overlay.Probe(p.Link, b.out) // the requests under way may never be answered
 		return true
 	}
 	holdsSmall := func(q *Peer) bool { return q.Link == p.Link && len(q.queues[prioritySmall]) > 0 }
-	return priority == priorityLarge && slices.ContainsFunc(b.busy, holdsSmall)
+	return priority == priorityLarge && (slices.ContainsFunc(b.busy, holdsSmall) || b.isSupplying(p))
 }
 
 // push sends one frame of operations with priority k.
@@ -142,13 +147,24 @@ func (b *Broadcast) push(p *Peer, k int) {
 		most = min(most, p.Link.Upload().RoomForPushes(b.now))
 	}
 	for _, x := range p.queues[k] {
-		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(x.op.Bytes) > most {
+		raw := x.op.Bytes
+		if b.mayName(p, x) {
+			raw = x.op.ID[:]
+		}
+		if len(f.Ops) == pushOps || len(f.Ops) > 0 && size+len(raw) > most {
 			break
 		}
-		f.Ops = append(f.Ops, wire.Payload{Hops: x.hops, Op: x.op.Bytes})
-		size += len(x.op.Bytes)
+		f.Ops = append(f.Ops, wire.Payload{Hops: x.hops, Op: raw})
+		size += len(raw)
 	}
-	p.queues[k], p.bytes = slices.Delete(p.queues[k], 0, len(f.Ops)), p.bytes-size
+	record := b.copies.forFrame(p.Link, p.topic.log, size)
+	for i, x := range p.queues[k][:len(f.Ops)] {
+		if !f.Ops[i].IsReference() {
+			record.add(x.entry)
+		}
+		p.bytes -= len(x.op.Bytes)
+	}
+	p.queues[k] = slices.Delete(p.queues[k], 0, len(f.Ops))
 	b.overlay.SendData(p.Link, f, size, b.out)
 }
 

@@ -121,6 +121,10 @@ func (s *spaceSync) sendWanted(p *partner) {
 		if p.link.Roomy() {
 			s.send(p, &wire.Push{Space: s.log.ID, Ops: ops})
 			sent += totalBytes(ops)
+			record := s.g.copies.forFrame(p.link, s.log, totalBytes(ops))
+			for _, e := range p.wanted[:len(ops)] {
+				record.add(e.Index)
+			}
 			p.wanted = p.wanted[len(ops):]
 		}
 	})

@@ -41,6 +41,7 @@ type pullSession struct {
 	isAdmitted   bool // it has begun although the node was draining a backlog
 	isOnTrial    bool // the requester may be getting the same packs elsewhere, so the first goes alone
 	isSending    bool // the requester waits for the remaining entries
+	isResumed    bool // the requester has answered a pack
 	unanswered   int  // packs that no Resume has answered
 
 	requestedAt time.Duration // when the requester last asked for packs
@@ -160,4 +161,7 @@ func (s *spaceSync) onFingerprints(p *partner, f *wire.Fingerprints) {
 func (s *spaceSync) finish(p *partner, state uint8) {
 	s.send(p, &wire.Progress{Session: p.server.Session, State: state})
 	p.server.pullSession = nil
+	if record := s.g.copies.of(p.link, s.log); record != nil {
+		record.suppliesUntil = 0
+	}
 }

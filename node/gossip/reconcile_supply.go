@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -22,6 +23,7 @@ const slowStartBytes = 768 // operation bytes in the first frame in slow start; 
 func (s *spaceSync) startSending(p *partner, lacks []uint32) {
 	x := p.server
 	x.decoder, x.search = nil, nil
+	s.g.copies.of(p.link, s.log).notePull(lacks, s.g.cfg.Limits.Of(limits.WaitingOpsLimit))
 	x.remaining = slices.DeleteFunc(lacks, func(i uint32) bool { return i >= x.upto })
 	if !feature.Upgrades.InProtocol(p.link.Version) { // it would refuse these, and pull them again and again
 		x.remaining = slices.DeleteFunc(x.remaining, func(i uint32) bool { return !s.log.BeforeUpgrade(i) })
@@ -48,7 +50,7 @@ func (s *spaceSync) onResume(p *partner, f *wire.Resume) {
 		s.send(p, &wire.Progress{Session: x.Session, State: wire.More})
 	case len(x.remaining) > 0:
 		x.unanswered = max(x.unanswered-1, 0)
-		x.isSending, x.isOnTrial = true, false
+		x.isSending, x.isOnTrial, x.isResumed = true, false, true
 		x.requestedAt = s.now
 		s.sendPacks(p)
 	}
@@ -80,8 +82,9 @@ func (s *spaceSync) sendPacks(p *partner) {
 	isTurnedAway := s.g.overlay.IsStoring()
 	mayHaveMore := func() bool { return !isTurnedAway && p.opsServed < s.log.Count() }
 	hasRoom := func() bool {
-		return x.unanswered == 0 || !x.awaitsResume(s.now) && p.link.Upload().HasRoomForPack(s.now)
+		return x.unanswered == 0 || !x.awaitsResume(s.now) && s.hasRoomForPack(p)
 	}
+	s.skipCarried(p)
 	for len(x.remaining) > 0 && mayHaveMore() && p.link.Roomy() && hasRoom() {
 		s.sendPack(p)
 	}
@@ -99,18 +102,54 @@ func (x *pullSession) awaitsResume(now time.Duration) bool {
 	return x.isOnTrial || now >= x.requestedAt+timing.LongestWait
 }
 
+// hasRoomForPack reports whether the windows allow a further pack beside the unanswered ones.
+//
+// The window that all connections share stays small until the link has shown a high rate, which connections that loss limits never do.
+// They would take turns in it, and each would be idle while another waits for a retransmission. So a pull that is being answered keeps
+// only to its own window, unless there is a sign that the link is slow.
+func (s *spaceSync) hasRoomForPack(p *partner) bool {
+	o := s.g.overlay
+	if p.server.isResumed && !o.MayBeSlow() && !o.IsDraining() {
+		return p.link.Upload().HasOwnRoomForPack(s.now)
+	}
+	return p.link.Upload().HasRoomForPack(s.now)
+}
+
+// skipCarried omits the next entries of a session for as long as the connection has carried them.
+func (s *spaceSync) skipCarried(p *partner) {
+	x, carried := p.server, s.g.copies.of(p.link, s.log)
+	for len(x.remaining) > 0 && carried.omit(x.remaining[0]) {
+		x.remaining = x.remaining[1:]
+	}
+}
+
+// takePack removes the operations of the next pack from a session, and records them as sent. It takes at least one.
+func (s *spaceSync) takePack(p *partner, mostBytes int) (ops []*op.Operation) {
+	x, size := p.server, 0
+	var entries []uint32
+	for len(x.remaining) > 0 && len(ops) < min(packOps, s.log.Count()-p.opsServed) {
+		o := s.log.Op(x.remaining[0])
+		if len(ops) > 0 && size+len(o.Bytes) > mostBytes {
+			break
+		}
+		size += len(o.Bytes)
+		ops, entries = append(ops, o), append(entries, x.remaining[0])
+		x.remaining = x.remaining[1:]
+		s.skipCarried(p)
+	}
+	record := s.g.copies.forFrame(p.link, s.log, size)
+	record.addPack(entries)
+	if record != nil && len(x.remaining) > 0 {
+		record.suppliesUntil = s.now + timing.LongestSilence
+	}
+	return ops
+}
+
 // sendPack sends the next entries in one frame.
 func (s *spaceSync) sendPack(p *partner) {
 	x, path := p.server, p.link.Upload()
-	var ops []*op.Operation
-	size, most := 0, min(x.packLimit, path.FrameBytes(s.now))
-	for _, i := range x.remaining[:min(len(x.remaining), packOps, s.log.Count()-p.opsServed)] {
-		if size += len(s.log.Op(i).Bytes); size > most && len(ops) > 0 {
-			break
-		}
-		ops = append(ops, s.log.Op(i))
-	}
-	x.remaining, x.active = x.remaining[len(ops):], s.now
+	ops := s.takePack(p, min(x.packLimit, path.FrameBytes(s.now)))
+	x.active = s.now
 	x.packLimit = min(x.packLimit+x.packLimit/4, packBytes)
 	p.opsServed += len(ops)
 	b := ops[0].Bytes

@@ -189,6 +189,7 @@ func (p *partner) isCatchingUp(count int) bool {
 // sweep drops the state of removed spaces, closed links, parents that are no longer missing, and abandoned sessions.
 func (r *Reconciler) sweep() {
 	r.spaces = slices.DeleteFunc(r.spaces, func(s *spaceSync) bool { return r.g.journal.Log(s.log.ID) != s.log })
+	r.g.copies.sweep(r.g.overlay, r.g.journal)
 	for _, s := range r.spaces {
 		s.partners = slices.DeleteFunc(s.partners, s.gone)
 		s.releaseTurn()

@@ -13,7 +13,7 @@ import (
 
 // An author sends a new operation to some neighbours with a request for a receipt. If the broadcast takes the same link, it
 // sends a reference, which is the operation's id in the place of its bytes. The channel is ordered, so the neighbour has
-// the operation by then, and its strategy sees an ordinary copy.
+// the operation by then, and its strategy sees an ordinary copy. The same goes for a copy in an earlier step; see copies.go.
 //
 // Nodes of v0.4 speak the same protocol, but would refuse a reference and forward nothing. So a node invites references
 // with an empty announcement, which those nodes ignore and never send.
@@ -33,12 +33,34 @@ func (t *Topic) inviteReferences(p *Peer) {
 
 // Carried records that another layer sends operations on a link's reliable channel in this step.
 func (b *Broadcast) Carried(l *overlay.Link, space op.SpaceID, ops [][]byte) {
+	b.recordCopies(l, space, ops)
 	_, p := b.peer(l, space)
 	if p == nil || !l.TakesReferences {
 		return
 	}
 	for _, raw := range ops {
 		b.carried = append(b.carried, carriedOp{p, raw})
+	}
+}
+
+// recordCopies adds the operations that another layer sends to the link's record.
+func (b *Broadcast) recordCopies(l *overlay.Link, space op.SpaceID, ops [][]byte) {
+	log := b.journal.Log(space)
+	if log == nil {
+		return
+	}
+	record := b.copies.forFrame(l, log, totalBytes(ops))
+	if record == nil {
+		return
+	}
+	for _, raw := range ops {
+		o, err := b.store.Reopen(raw)
+		if err != nil {
+			continue
+		}
+		if i, ok := log.Number(o.ID); ok {
+			record.add(i)
+		}
 	}
 }
 

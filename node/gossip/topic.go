@@ -24,7 +24,7 @@ type Topic struct {
 	log        *journal.Log
 	strategy   Strategy
 	next       int                      // the first entry not yet processed
-	done       []uint64                 // one bit per entry, set once it was spread
+	done       entrySet                 // the entries that were spread
 	rumours    map[wire.ShortID]*Rumour // announced, or received and waiting for their parents
 	deadlines  []deadline               // sorted by time
 	suspicions []suspicion              // sorted by time; at most maxRetained
@@ -195,15 +195,10 @@ func (t *Topic) processAdmitted() {
 	}
 }
 
-func (t *Topic) wasSpread(e *journal.Entry) bool {
-	return int(e.Index/64) < len(t.done) && t.done[e.Index/64]>>(e.Index%64)&1 == 1
-}
+func (t *Topic) wasSpread(e *journal.Entry) bool { return t.done.has(e.Index) }
 
 func (t *Topic) spread(r *Rumour, e *journal.Entry) {
-	for int(e.Index/64) >= len(t.done) {
-		t.done = append(t.done, 0)
-	}
-	t.done[e.Index/64] |= 1 << (e.Index % 64)
+	t.done.add(e.Index)
 	t.forget(r)
 	r.Entry, r.Offers = e, slices.DeleteFunc(r.Offers, func(o Offer) bool { return o.Peer.gone })
 	if r.From != nil && r.From.gone {

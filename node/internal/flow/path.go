@@ -213,8 +213,13 @@ func (p *Path) HasRoom(now time.Duration) bool {
 // HasRoomForPack is HasRoom for a transfer that has the peer's link to itself. Retransmissions look like a queue, and would shrink
 // the window until the connection is idle between two frames.
 func (p *Path) HasRoomForPack(now time.Duration) bool {
+	return p.HasOwnRoomForPack(now) && p.access.HasRoomForBacklog(false, now)
+}
+
+// HasOwnRoomForPack is HasRoomForPack without the window that all paths share.
+func (p *Path) HasOwnRoomForPack(now time.Duration) bool {
 	const leastInFlight = 20 << 10
-	return (p.HasRoom(now) || p.inFlight() < leastInFlight) && p.access.HasRoomForBacklog(false, now)
+	return p.HasRoom(now) || p.inFlight() < leastInFlight
 }
 
 // HasSharedRoom is HasRoom for a caller that could use any of several paths. On a slow link, they all share one window. An idle

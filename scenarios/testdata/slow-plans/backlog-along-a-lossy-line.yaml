@@ -1,9 +1,6 @@
-# Four hosts form the line 3-1-2-4, and loss limits each connection to 10 to 15 kB a second. A backlog reaches host 3 late
-# (delivery/timely-delivery), because the node sends operations on a connection that has already carried them. The broadcast,
-# pulls, wants and requests for receipts each send their own copy. A pull also ends at a pack that brings nothing new, and the
-# next one asks again for the packs that are still under way.
-# Host 1 sends host 3 about 1,100 kB, of which 720 kB are new. At the same rate, those alone would arrive by 75 s, and the
-# deadline is 96 s. Host 2 sends host 1 about 1,210 kB, of which 600 kB are new.
+# Four hosts form the line 3-1-2-4, and loss limits each connection to 10 to 15 kB a second. Host 3 lacks 720 kB. They arrive in time
+# (delivery/timely-delivery) only if pulls and the broadcast do not repeat each other, and if the pulls that host 2 serves do not take
+# turns in one window. The margin is small, and some network seeds still fail; see docs/lgos/open-faults.md.
 lgos-sim-plan: 1
 seed: 3012922393595950
 nodes: 4

@@ -1,8 +1,8 @@
-# Three hosts return with backlogs, and one has 128 kbit/s. With this network seed, its last writes reach one peer 6 s late
-# (delivery/timely-delivery).
+# Three hosts return with backlogs, and one has 128 kbit/s. Pulls must omit what their connections have already carried, or the last
+# writes become durable too late (durability/eventual-durability).
 lgos-sim-plan: 1
 seed: 1818441384760890
-luck: 14
+luck: 13
 nodes: 3
 device: ""
 set:

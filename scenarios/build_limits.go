@@ -1,7 +1,6 @@
 package scenarios
 
 import (
-	"math"
 	"math/bits"
 	"time"
 
@@ -31,8 +30,9 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		DialMax: spec.DialTimeout,
 		DownMax: 30 * time.Second,
 
-		Congestion: s.Network.Congestion,
-		Rates:      net.Rates,
+		Congestion:    s.Network.Congestion,
+		Rates:         net.Rates,
+		RateUnderLoss: b.rateUnderLoss(net),
 	}
 	m := spec.MembershipOf(s.Node)
 	t.Views = checkers.ViewFigures{Active: m.Active, Passive: m.Passive, Cycle: m.Cycle, Answer: timing.ProbeTimeout, LeafStay: timing.LeafStay}
@@ -158,14 +158,4 @@ func gossipRounds(fanout, receipts, n int) int {
 		rounds++
 	}
 	return max(2, rounds)
-}
-
-// backlogDelay returns how long a connection needs for its send credit with the window that its loss allows, which is
-// sqrt(1.5/loss) segments on average (Mathis et al. 1997).
-func backlogDelay(s *Scenario, roundTrip time.Duration) time.Duration {
-	if !s.Network.Congestion {
-		return 0
-	}
-	windows := float64(step.SendCredit) / netsim.SegmentBytes * math.Sqrt(s.Network.Loss/1.5)
-	return time.Duration(windows * float64(roundTrip))
 }

@@ -13,6 +13,7 @@ import (
 
 // No node can move a backlog faster than its link's rate. So an operation's deadline grows by the time that first copies of other
 // operations have needed on the slow links of its author and its receiver. Repeats and all other traffic get no allowance.
+// A host's link also counts as slow if loss limits all of its connections together to such a rate.
 
 // firstCopies lists when an operation has crossed one direction of a slow link for the first time.
 type firstCopies struct {
@@ -40,17 +41,19 @@ func (c *firstCopies) since(from time.Duration) int {
 
 // linkUse is what the slow link of one host has carried.
 type linkUse struct {
-	up, down firstCopies
-	counted  map[decode.Key]bool
-	foreign  map[decode.Key]int // the sizes of the operations that it has received, and that no honest host has written
+	up, down      firstCopies
+	rateUnderLoss float64 // in bit/s; 0 if loss does not make the link slow
+	counted       map[decode.Key]bool
+	foreign       map[decode.Key]int // the sizes of the operations that it has received, and that no honest host has written
 }
 
 // slowLinkUse returns the empty records of the hosts that have a slow link.
 func slowLinkUse(t *truth.Truth) map[sim.HostID]*linkUse {
 	use := map[sim.HostID]*linkUse{}
 	for i := range t.Hosts {
-		if h := sim.HostID(i + 1); model.HasSlowLink(t, h) {
-			use[h] = &linkUse{counted: map[decode.Key]bool{}, foreign: map[decode.Key]int{}}
+		h := sim.HostID(i + 1)
+		if rate := model.RateUnderLoss(t, h); rate > 0 || model.HasSlowLink(t, h) {
+			use[h] = &linkUse{rateUnderLoss: rate, counted: map[decode.Key]bool{}, foreign: map[decode.Key]int{}}
 		}
 	}
 	return use
@@ -93,15 +96,24 @@ func (u *linkUse) count(direction *firstCopies, id decode.Key, bytes int, at tim
 	}
 }
 
-// linkTime returns for how long first copies have used an author's slow uplink and a receiver's slow downlink since a time.
-func (d *Checker) linkTime(author, receiver sim.HostID, from time.Duration) (total time.Duration) {
+// linkTime returns for how long first copies have used an author's slow uplink and a receiver's slow downlink since a time. Loss
+// limits whole connections, and both hosts may share one, so its times do not add to the others.
+func (d *Checker) linkTime(author, receiver sim.HostID, from time.Duration) time.Duration {
+	t := d.History.Truth.Truth
+	var up, down, underLoss time.Duration
 	if use := d.linkUse[author]; use != nil {
-		up, _ := model.TimesOnLink(d.History.Truth.Truth, author, use.up.since(from))
-		total += up
+		bytes := use.up.since(from)
+		if model.HasSlowLink(t, author) {
+			up, _ = model.TimesOnLink(t, author, bytes)
+		}
+		underLoss = model.TimeAtRate(bytes, use.rateUnderLoss)
 	}
 	if use := d.linkUse[receiver]; use != nil {
-		_, down := model.TimesOnLink(d.History.Truth.Truth, receiver, use.down.since(from))
-		total += down
+		bytes := use.down.since(from)
+		if model.HasSlowLink(t, receiver) {
+			_, down = model.TimesOnLink(t, receiver, bytes)
+		}
+		underLoss = max(underLoss, model.TimeAtRate(bytes, use.rateUnderLoss))
 	}
-	return total
+	return max(up+down, underLoss)
 }

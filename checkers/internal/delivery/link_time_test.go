@@ -20,6 +20,7 @@ func TestDeadlineAllowsForFirstCopies(t *testing.T) {
 	for _, c := range []struct {
 		name              string
 		slowUp, slowDown  sim.HostID
+		lossy             []sim.HostID
 		isEarlier, repeat bool // the 40 kB came before the operation; they come again
 		late              time.Duration
 		fails             bool
@@ -32,11 +33,24 @@ func TestDeadlineAllowsForFirstCopies(t *testing.T) {
 		{name: "an earlier copy", slowDown: 1, isEarlier: true, late: within, fails: true},
 		{name: "the other directions", slowUp: 1, slowDown: 3, late: within, fails: true},
 		{name: "other hosts", slowUp: 2, slowDown: 4, late: within, fails: true},
+		{name: "loss limits the receiver", lossy: []sim.HostID{1}, late: within},
+		{name: "loss limits the author", lossy: []sim.HostID{3}, late: within},
+		{name: "loss limits both, and counts once", lossy: []sim.HostID{1, 3}, slowDown: 1, late: beyond, fails: true},
+		{name: "loss limits others", lossy: []sim.HostID{2, 4}, late: within, fails: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := checktest.New(t, checkers.All, func(tr *truth.Truth) {
 				tr.Net.Rates = func(h sim.HostID) (up, down float64) {
 					return map[sim.HostID]float64{c.slowUp: 64_000}[h], map[sim.HostID]float64{c.slowDown: 64_000}[h]
+				}
+				tr.Net.RateUnderLoss = func(h, peer sim.HostID) float64 {
+					switch {
+					case !slices.Contains(c.lossy, h):
+						return truth.SlowRate
+					case peer == 5 || peer == 6:
+						return 32_000
+					}
+					return 0
 				}
 			})
 			s.Now = time.Minute

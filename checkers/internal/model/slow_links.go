@@ -131,12 +131,29 @@ func TimesOnLink(t *truth.Truth, h sim.HostID, bytes int) (up, down time.Duratio
 	if t.Net.Rates == nil {
 		return 0, 0
 	}
-	timeAt := func(rate float64) time.Duration {
-		if rate <= 0 {
+	upRate, downRate := t.Net.Rates(h)
+	return TimeAtRate(bytes, upRate), TimeAtRate(bytes, downRate)
+}
+
+// TimeAtRate returns how long some bytes take at a rate in bit/s. The rate 0 is unlimited.
+func TimeAtRate(bytes int, rate float64) time.Duration {
+	if rate <= 0 {
+		return 0
+	}
+	return time.Duration(float64(bytes) * 8e9 / rate)
+}
+
+// RateUnderLoss returns the bit/s to which loss limits a host that has a connection to every possible peer. It returns 0 if that is
+// more than a slow link carries.
+func RateUnderLoss(t *truth.Truth, h sim.HostID) (total float64) {
+	if t.Net.RateUnderLoss == nil {
+		return 0
+	}
+	for i := range t.Hosts {
+		total += t.Net.RateUnderLoss(h, sim.HostID(i+1))
+		if total > truth.SlowRate {
 			return 0
 		}
-		return time.Duration(float64(bytes) * 8e9 / rate)
 	}
-	upRate, downRate := t.Net.Rates(h)
-	return timeAt(upRate), timeAt(downRate)
+	return total
 }

@@ -159,6 +159,10 @@ type NetFigures struct {
 	// Rates returns those of a host's uplink and downlink in bit/s, where 0 means unlimited. It may be nil.
 	Rates func(h sim.HostID) (up, down float64)
 
+	// RateUnderLoss returns the bit/s that congestion control lets a connection between two hosts carry at the network's loss
+	// rate, or 0 if they cannot connect. It is nil if loss limits no connection.
+	RateUnderLoss func(a, b sim.HostID) float64
+
 	Congestion bool // connections have congestion control, so a message may wait for the window even without loss
 }
 

@@ -1,6 +1,5 @@
-# Four hosts form the line 3-1-2-4, and loss limits each connection to 10 to 15 kB a second. Host 3 lacks 720 kB. They arrive in time
-# (delivery/timely-delivery) only if pulls and the broadcast do not repeat each other, and if the pulls that host 2 serves do not take
-# turns in one window. The margin is small, and some network seeds still fail; see docs/lgos/open-faults.md.
+# Four hosts form the line 3-1-2-4, and loss limits each connection to 10 to 15 kB a second. Host 3 lacks 720 kB, whose time on its
+# one connection must count towards the deadline (delivery/timely-delivery). Pulls and the broadcast meet on every connection.
 lgos-sim-plan: 1
 seed: 3012922393595950
 nodes: 4

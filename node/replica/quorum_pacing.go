@@ -21,7 +21,7 @@ const maxRepeatDoublings = 3
 
 // beaconState is what a client keeps of one beacon between rounds.
 type beaconState struct {
-	agreed   int           // write rounds in which its answer has counted
+	rank     int           // grows with each write round in which its answer counts; see demote
 	probeAt  time.Duration // it is not probed before this time
 	storedAt time.Duration // when its answer to operations last completed a round's set
 }
@@ -127,6 +127,47 @@ func (q *Quorums) wouldRefuseAgain(r *round, v *vote) bool {
 	})
 }
 
+// watchRequests demotes the beacons that have got a write round's request, and leave it unanswered.
+//
+// Silence does not reveal them. A beacon with a full disk still answers the overlay's probes, and each repeat starts a new timeout. But
+// the answer to a probe proves that the request has arrived, so the slow link is no longer a reason to wait.
+func (q *Quorums) watchRequests(r *round, now time.Duration, out *step.Effects) {
+	for i := range r.votes {
+		v := &r.votes[i]
+		if v.number == 0 || v.isIgnored || !v.request.IsOpen() {
+			continue
+		}
+		if v.request.IsCarried() {
+			v.carriedAt = now
+		}
+		if !v.request.IsOverdue(timing.Retry, now) {
+			continue
+		}
+		if now >= v.carriedAt+parentsTimeout+Pace {
+			v.isIgnored = true
+			r.space.demote(v.beacon)
+		}
+		l := q.host.Links.Link(v.conn)
+		if l != nil && q.host.isLeaf() && !l.Upload().IsIdle() { // the answer also frees the window of the requests behind this one
+			q.host.Links.Probe(l, out)
+		}
+	}
+}
+
+// demote ranks a beacon behind all others, however many rounds it has served.
+func (s *space) demote(beacon step.Addr) {
+	lowest := 0
+	for _, b := range s.beacons {
+		lowest = min(lowest, s.stateOf(b).rank)
+	}
+	s.stateOf(beacon).rank = lowest - 1
+}
+
+// takesWrites reports whether a link, which may be nil, can carry a space's write rounds.
+func (s *space) takesWrites(l *overlay.Link) bool {
+	return l != nil && feature.ProtocolLayers.InProtocol(l.Version) && l.Open(s.log.ID)
+}
+
 // chooseQuorum returns the beacons to which a space's writes go while all is well, or nil for all. At a leaf they are
 // just a quorum, and the others fetch the operations from those.
 func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
@@ -139,12 +180,12 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 				return true
 			}
 			l := q.host.Links.Reach(b, out)
-			return l == nil || l.Upload().IsSilent(q.patience(), now)
+			return !s.takesWrites(l) || l.Upload().IsSilent(q.patience(), now)
 		})
 		if len(responsive) < p.Acks {
 			return nil
 		}
-		slices.SortStableFunc(responsive, func(a, b step.Addr) int { return cmp.Compare(s.stateOf(b).agreed, s.stateOf(a).agreed) })
+		slices.SortStableFunc(responsive, func(a, b step.Addr) int { return cmp.Compare(s.stateOf(b).rank, s.stateOf(a).rank) })
 		chosen = append(chosen, responsive[:p.Acks]...)
 	}
 	return chosen
@@ -163,7 +204,9 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 		}
 		v := r.vote(b)
 		isOptional := !asksAll && v.conn == 0
-		if r.agrees(v) || isOptional && chosen != nil && !slices.Contains(chosen, b) {
+		isReplaced := !asksAll && v.isIgnored
+		isLeftOut := chosen != nil && !slices.Contains(chosen, b)
+		if r.agrees(v) || isLeftOut && (isOptional || isReplaced) {
 			continue
 		}
 		if isOptional && lead != 0 && b != lead && q.defers(r, b, chosen, now) {
@@ -171,7 +214,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			continue
 		}
 		l := q.linkForWrite(r, v, now, out)
-		if l == nil || !feature.ProtocolLayers.InProtocol(l.Version) || !l.Open(r.space.log.ID) || !l.Roomy() {
+		if !r.space.takesWrites(l) || !l.Roomy() {
 			continue
 		}
 		switch isDue := v.isDue(l, now); {
@@ -216,7 +259,6 @@ func (v *vote) isDue(l *overlay.Link, now time.Duration) bool {
 	case v.conn != l.Conn:
 		return v.request.IsOverdue(timing.Retry, now)
 	case v.request.IsCarried():
-		v.carriedAt = now
 		return false
 	}
 	return now >= max(v.request.SentAt()+roundTimeout, v.carriedAt+parentsTimeout+Pace) // until then it may wait at the beacon
@@ -235,7 +277,7 @@ func (q *Quorums) sendWrite(r *round, v *vote, l *overlay.Link, now time.Duratio
 		v.offset = 0
 	}
 	q.asks++
-	v.conn, v.number, v.isStale = l.Conn, q.asks, false
+	v.conn, v.number, v.isStale, v.isIgnored = l.Conn, q.asks, false, false
 	v.retryAt = now + Pace<<min(v.repeats, maxRepeatDoublings)
 	ops, size := r.lacking(v), 0
 	for _, raw := range ops {

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -87,5 +88,56 @@ func TestStoredWritesAskForPlacementsTogether(t *testing.T) {
 	wait(longestRepeatPause + distantRoundTrip + Pace)
 	if w.durable != len(ids) {
 		t.Errorf("%d of %d writes became durable", w.durable, len(ids))
+	}
+}
+
+// fullDiskWires has one beacon that stores nothing. It answers only the overlay's probes, so its link is never silent.
+type fullDiskWires struct {
+	slowWires
+	full   step.Conn
+	wasted int // copies of operations that it was sent
+}
+
+func (w *fullDiskWires) Send(l *overlay.Link, ch step.Channel, f wire.Frame, out *step.Effects) {
+	if l.Conn != w.full {
+		w.slowWires.Send(l, ch, f, out)
+		return
+	}
+	w.wasted += len(f.(*wire.Ask).Ops)
+}
+
+func (w *fullDiskWires) Probe(l *overlay.Link, _ *step.Effects) {
+	if l.Conn == w.full {
+		l.Upload().Send(flow.Key{Kind: flow.Probe}, 0, w.now)
+	}
+}
+
+func TestLeafReplacesABeaconThatStoresNothing(t *testing.T) {
+	const writes = 600
+	faults := map[string]func(*fullDiskWires, step.Conn){
+		"full disk":   func(w *fullDiskWires, c step.Conn) { w.full = c },
+		"old release": func(w *fullDiskWires, c step.Conn) { w.Link(c).Version = wire.V2 },
+	}
+	for name, inject := range faults {
+		for _, conn := range []step.Conn{1, 2} { // the lead, and the other beacon of the quorum
+			h, plain, q := client(1)
+			w, durable := &fullDiskWires{slowWires: slowWires{wires: plain, now: time.Second}}, 0
+			inject(w, conn)
+			q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), forcedLeaf{h.overlay}
+			q.host.Durable = func(uint64, op.ID) { durable++ }
+			for _, b := range []step.Addr{101, 102} {
+				q.spaces[0].stateOf(b).rank = 1000
+			}
+			for range writes {
+				q.enqueue(&pendingWrite{entry: h.write()})
+			}
+			for durable < writes && w.now < time.Minute {
+				w.advance(q, &h.out)
+				w.Link(conn).Upload().Answer(flow.Key{Kind: flow.Probe}, w.now)
+			}
+			if durable != writes || w.wasted > writes {
+				t.Errorf("%s on link %d: %d of %d writes became durable, and it was sent %d", name, conn, durable, writes, w.wasted)
+			}
+		}
 	}
 }

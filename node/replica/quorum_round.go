@@ -59,6 +59,7 @@ type vote struct {
 	carriedAt  time.Duration // when the request was last known to be on its way
 	answeredAt time.Duration
 	isStale    bool // see markStale
+	isIgnored  bool // the last request has arrived, and its answer is overdue; see watchRequests
 }
 
 // batchBytes limits the bytes of operations in one frame.
@@ -75,7 +76,7 @@ func (r *round) vote(beacon step.Addr) *vote {
 
 // record stores a beacon's answer, which either continues or replaces the previous one.
 func (v *vote) record(f *wire.Answer, now time.Duration) {
-	v.answeredAt = now
+	v.answeredAt, v.isIgnored = now, false
 	v.number, v.answered, v.partial, v.epoch = 0, true, f.Partial, f.Epoch
 	if v.offset == 0 {
 		v.named, v.unknown = map[*journal.Entry]bool{}, v.unknown[:0]

@@ -101,11 +101,12 @@ func (q *Quorums) tryFinishWrite(r *round, now time.Duration, out *step.Effects)
 	by, enough := r.quorum(q.host.Self)
 	if enough {
 		for _, b := range by {
-			r.space.stateOf(b).agreed++
+			r.space.stateOf(b).rank++
 		}
 		r.done(by, out)
 		return true
 	}
+	q.watchRequests(r, now, out)
 	if r.isUnderWay() {
 		r.deadline = max(r.deadline, now+parentsTimeout+Pace)
 	}

@@ -39,6 +39,7 @@ type Links interface {
 	Reach(peer step.Addr, out *step.Effects) *overlay.Link
 	Pin(peers ...step.Addr)
 	Link(c step.Conn) *overlay.Link
+	Probe(l *overlay.Link, out *step.Effects)
 	Send(l *overlay.Link, ch step.Channel, f wire.Frame, out *step.Effects)
 }
 

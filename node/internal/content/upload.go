@@ -27,7 +27,8 @@ type upload struct {
 	chunks int // that the peer has been sent
 	tried  []step.Addr
 
-	wasAway bool // the node was down or cut off, and the peer has not declined since
+	excusedUntil time.Duration // until then, a busy uplink explains that the peer takes no chunk
+	wasAway      bool          // the node was down or cut off, and the peer has not declined since
 
 	probedAt time.Duration // when the uplink was last probed; 0 if it has not been
 	servedAt int           // Store.served at that time
@@ -96,6 +97,7 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 func (s *Store) turnTo(it *item, peer step.Addr) {
 	u := &it.upload
 	u.peer, u.chunks, u.wasAway = peer, 0, false
+	u.excuse(s.Host.Now())
 	u.wait = s.Host.Uplink().Expect(timing.Retry, s.Host.Now())
 	u.tried = addPeer(u.tried, peer)
 	if len(u.tried) == 1 && !s.hasSlowLink() {
@@ -110,12 +112,21 @@ func (s *Store) isCutOff() bool { return s.Host.Now() >= s.Host.LastHeardAt()+ti
 func (u *upload) awaitReturn(now time.Duration) {
 	u.wasAway = true
 	u.wait.Pace(ChunkSize, now)
+	u.excuse(now)
 }
 
-// onDeclined ends the recipient's turn, unless it may only have given up while this node was away.
+// excuse lets a busy uplink prolong the recipient's turn for a while. It must not do so for ever: an author may never stop writing,
+// and a host that keeps nothing would then hold up the content.
+func (u *upload) excuse(now time.Duration) { u.excusedUntil = now + timing.LongestWait }
+
+// onDeclined ends the recipient's turn, unless it may only have given up while this node was away. If it has chunks
+// already, a busy uplink still excuses it, since another host would need those again.
 func (u *upload) onDeclined() {
 	if !u.wasAway {
 		u.wait = flow.Stream{}
+		if u.chunks == 0 {
+			u.excusedUntil = 0
+		}
 	}
 	u.wasAway = false
 }
@@ -150,7 +161,11 @@ func (s *Store) keepsWaiting(peer step.Addr, it *item) bool {
 	}
 	uplink, now := s.Host.Uplink(), s.Host.Now()
 	isQueued := func(f outgoing) bool { return f.peer == peer && f.isBlock() }
-	return uplink.IsReserved(now) || uplink.HasBeenSlow(now) && (uplink.IsCongested(now) || slices.ContainsFunc(s.outbox, isQueued))
+	isBusy := uplink.IsReserved(now) || uplink.HasBeenSlow(now) && uplink.IsCongested(now)
+	if isBusy && now < it.upload.excusedUntil {
+		return true
+	}
+	return (isBusy || uplink.HasBeenSlow(now)) && slices.ContainsFunc(s.outbox, isQueued)
 }
 
 // watchUplink ends the offers to a single host if the uplink has room for more. That host may be slow, or trickle on purpose.
@@ -201,5 +216,6 @@ func (it *item) onChunkSent(peer step.Addr, size int, now time.Duration) {
 	if peer == u.peer && u.chunks < len(it.chunks) {
 		u.chunks++
 		u.wait.Pace(size, now)
+		u.excuse(now)
 	}
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
+	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -24,11 +25,23 @@ func (n *Node) onGossip(l *overlay.Link, f *wire.Gossip) {
 		n.drop(l, "a space that is not shared", 0)
 		return
 	}
-	n.broadcast.Gossip(l, f, func(raw []byte) {
-		n.overlay.NoteBroadcast(l, len(raw))
-		n.receiveUnprompted(log, l, [][]byte{raw})
-	})
+	n.broadcast.Gossip(l, f, func(raw []byte) { n.receiveBroadcast(log, l, raw) })
 	n.scheduleRepair(log)
+}
+
+// receiveBroadcast receives one operation of a broadcast. NoteBroadcast alone decides whether it is waste, even if it must wait for
+// its parents. Otherwise a new leaf would ban a former neighbour for what that had queued, and again for its next pushes, since only
+// that peer may have the parents.
+func (n *Node) receiveBroadcast(log *journal.Log, l *overlay.Link, raw []byte) {
+	n.overlay.NoteBroadcast(l, len(raw))
+	unwanted := log.UnwantedBytes(l.Peer)
+	n.receiveUnprompted(log, l, [][]byte{raw})
+	if log.UnwantedBytes(l.Peer) <= unwanted {
+		return
+	}
+	if o, err := n.cfg.Store.Open(raw); err == nil {
+		log.Excuse(o.ID)
+	}
 }
 
 // flushBroadcast runs at the end of every step. It sends what is due, and schedules a step for what is due later.

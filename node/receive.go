@@ -10,7 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// usefulWaitingBytes is how much of a peer's unrequested operations may wait for their parents before further ones count as waste.
+// usefulWaitingBytes is how much of a peer's unrequested pushes may wait for their parents before further ones count as waste.
 const usefulWaitingBytes = 96 << 10
 
 // onPush receives the operations that a neighbour pushed, and handles its request for receipts.
@@ -32,8 +32,11 @@ func (n *Node) onPush(l *overlay.Link, f *wire.Push, ch step.Channel) {
 	}
 	// New operations are pushed on another channel, or with a request for receipts.
 	isResponse := ch == step.Reliable && !f.Receipt
-	before := log.Count()
+	before, unwanted := log.Count(), log.UnwantedBytes(l.Peer)
 	admitted := n.receive(log, l, f.Ops, isResponse)
+	if added := log.UnwantedBytes(l.Peer) - max(unwanted, usefulWaitingBytes); added > 0 {
+		n.overlay.NoteWaste(l, added)
+	}
 	var requested [][]byte
 	if f.Receipt {
 		requested = f.Ops
@@ -65,7 +68,6 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 		n.reconciler.Responded(l, log.ID, ops, n.now.Mono)
 	}
 	n.cfg.Store.Preload(ops)
-	unwanted := log.UnwantedBytes(peer)
 	refused := n.journal.RefusedBytes()
 	for _, b := range ops {
 		for _, e := range n.journal.ReceiveFor(log, peer, b, n.out) {
@@ -75,9 +77,6 @@ func (n *Node) receive(log *journal.Log, l *overlay.Link, ops [][]byte, isRespon
 	}
 	if l != nil {
 		n.out.Cost += n.cfg.Validation * time.Duration(len(admitted))
-	}
-	if added := log.UnwantedBytes(peer) - max(unwanted, usefulWaitingBytes); added > 0 && l != nil {
-		n.overlay.NoteWaste(l, added)
 	}
 	if added := n.journal.RefusedBytes() - refused; added > 0 && l != nil {
 		n.overlay.NoteMalformed(l, added)

@@ -44,11 +44,11 @@ type waiter struct {
 	heapIndex int  // index in the share's heap
 	removed   bool // admitted, refused or evicted
 	stored    bool // read from the disk, and not charged to the share
-	wasWanted bool // it was missing when it arrived
+	isExcused bool // it was missing when it arrived, or see Log.Excuse
 }
 
 func (w *waiter) unwantedBytes() int {
-	if w.wasWanted {
+	if w.isExcused {
 		return 0
 	}
 	return w.bytes
@@ -74,7 +74,7 @@ type share struct {
 	evicted int
 	queue   missingOp // sentinel of the ring of operations to request, least recently requested first
 
-	unwantedBytes int // the part of bytes that no waiting operation had named
+	unwantedBytes int // the part of bytes that is not excused
 }
 
 func newBuffer(lowered *limits.Lowered) buffer {
@@ -83,13 +83,21 @@ func newBuffer(lowered *limits.Lowered) buffer {
 
 func (b *buffer) maxWaiting() int { return b.limits.Of(limits.WaitingOpsLimit) }
 
-// UnwantedBytes returns the size of the operations from a peer that wait for their parents, apart from those that were missing.
+// UnwantedBytes returns the size of the operations from a peer that wait for their parents, unless they were missing or excused.
 func (l *Log) UnwantedBytes(peer step.Addr) int {
 	i, ok := l.buffer.findShare(peer)
 	if !ok {
 		return 0
 	}
 	return l.buffer.shares[i].unwantedBytes
+}
+
+// Excuse takes a waiting operation out of UnwantedBytes. It still counts towards the limits of the buffer.
+func (l *Log) Excuse(id op.ID) {
+	if w := l.buffer.waiting[id]; w != nil && !w.stored {
+		w.share.unwantedBytes -= w.unwantedBytes()
+		w.isExcused = true
+	}
 }
 
 func (b *buffer) findShare(peer step.Addr) (index int, ok bool) {
@@ -140,7 +148,7 @@ func (b *buffer) await(o *op.Operation, missing []op.ID, peer step.Addr) *waiter
 	depth := 0
 	if n := b.wanted[o.ID]; n != nil { // no need to request it while it is buffered
 		depth = n.depth + 1
-		w.wasWanted = true
+		w.isExcused = true
 		b.dequeue(n)
 		b.setEvicted(n, false)
 		b.dropIfUnused(n)

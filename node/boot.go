@@ -63,6 +63,7 @@ func (n *Node) createLayers(in *step.Boot, spaces []op.SpaceID, contacts []overl
 	n.bootBroadcast()
 	n.replica = replica.New(replica.Config{Receipts: n.cfg.Receipts, Spare: spareReceipts, Retry: retryDelay, Limits: n.limits}, n.overlay)
 	n.replica.OnCarried(n.broadcast.Carried)
+	n.replica.UseAdvertisements(n.hasAdvertised)
 	n.bootReconciler()
 	n.bootTasks(in)
 	n.agents.Boot(in.Entropy)

@@ -6,6 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
+	"github.com/lifegraph-os/lgos-sim/node/replica"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -21,6 +22,7 @@ func (n *Node) onPush(l *overlay.Link, f *wire.Push, ch step.Channel) {
 		n.drop(l, "a space that is not shared", 0)
 		return
 	}
+	requested := replica.TakeIDs(l, f) // first, since an id may look like a pack
 	if l.Version >= wire.V2 {
 		unpacked, damaged := op.Loose(f.Ops)
 		if damaged > 0 || len(unpacked) > len(f.Ops) {
@@ -37,9 +39,8 @@ func (n *Node) onPush(l *overlay.Link, f *wire.Push, ch step.Channel) {
 	if added := log.UnwantedBytes(l.Peer) - max(unwanted, usefulWaitingBytes); added > 0 {
 		n.overlay.NoteWaste(l, added)
 	}
-	var requested [][]byte
 	if f.Receipt {
-		requested = f.Ops
+		requested = append(requested, n.openRequested(l, log, f.Ops, before)...)
 	}
 	n.issueReceipts(l, log, requested, admitted)
 	n.scheduleRepair(log)

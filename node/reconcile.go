@@ -61,6 +61,11 @@ func (n *Node) wasPulled(l *overlay.Link, log *journal.Log, admitted []*journal.
 	return n.reconciler != nil && n.reconciler.Supplied(l, log.ID, admitted, n.now.Mono)
 }
 
+// hasAdvertised reports whether a link's peer is known to have admitted an entry.
+func (n *Node) hasAdvertised(l *overlay.Link, e *journal.Entry) bool {
+	return n.reconciler != nil && n.reconciler.Holds(l, e)
+}
+
 // resumePulls continues the responses to pulls over a link that has send credit again.
 func (n *Node) resumePulls(c step.Conn) {
 	if l := n.overlay.Link(c); l != nil && n.reconciler != nil {

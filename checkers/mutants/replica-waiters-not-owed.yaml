@@ -1,6 +1,6 @@
 about: Who asks about an operation that waits for its causes gets no receipt for it until he asks again.
 file: node/receipts.go
-find: n.replica.Owe(l, log.ID, o.ID)
+find: n.replica.Owe(l, log.ID, id)
 replace: continue
 scenario: slow-gossip
 nodes: 60

@@ -11,8 +11,8 @@ import (
 
 // The broadcast, pulls, wants and requests for receipts share one ordered connection. During a backlog its queue lasts for seconds,
 // so the peer asks for operations that are under way, and each sender would add its own copy. All of them therefore record what they
-// send. A pull then omits those operations, and the broadcast only names them. Requests for receipts must carry theirs, and a peer
-// wants an operation by id only once, so neither omits anything.
+// send. A pull then omits those operations, and the broadcast only names them. Requests for receipts do not rely on the record, and
+// a peer wants an operation by id only once, so neither omits anything.
 //
 // An operation that was sent is under way, or waits for its parents at the peer, or was dropped there. The sender cannot tell which.
 // So only one pull omits it: a peer that asks again has dropped it. A peer that cannot resolve a name requests the operation.

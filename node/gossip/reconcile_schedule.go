@@ -34,6 +34,7 @@ func (s *spaceSync) onFrontier(p *partner, f *wire.Frontier) {
 		p.lags = 0
 	}
 	s.noteListener(p)
+	p.noteHeads(f.Heads)
 	if f.Digest == s.log.HeadsDigest() {
 		p.agreedCount, p.toldLag = s.log.Count(), 0
 	} else if p.lags > 0 && !s.g.overlay.IsStoring() && !s.keepsLagging(p) {

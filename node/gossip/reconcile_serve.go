@@ -54,6 +54,7 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 	}
 	x, n := p.server, uint32(s.log.Count())
 	p.renewWindow(s.now)
+	p.noteHeads(f.Heads)
 	x.pullSession = &pullSession{Session: f.Session, upto: min(f.Upto, n), ours: n, theirs: f.Count, active: s.now, packLimit: packBytes}
 	if f.Gently || s.now < s.slowStartUntil {
 		x.packLimit = slowStartBytes

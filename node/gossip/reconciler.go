@@ -71,6 +71,7 @@ type partner struct {
 	agreedCount      int    // the count at which both ends last had the same operations
 
 	digest    [16]byte      // of the heads in its last frontier
+	heads     wire.IDs      // those named in its last frontier or pull
 	claimedAt time.Duration // when it last made or renewed a claim
 
 	quietState

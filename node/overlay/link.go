@@ -25,6 +25,9 @@ type Link struct {
 
 	TakesReferences bool // the neighbour resolves references in a broadcast; maintained by the caller
 
+	// The neighbour has invited requests for receipts by id, and this node has. The caller maintains both.
+	TakesRequestsByID, MayRequestByID bool
+
 	expectedSpaces []op.SpaceID // the peer's spaces according to the contact list, until its Hello arrives
 	dialed         bool         // this end opened it
 	up             bool

@@ -14,5 +14,5 @@ func (f CarriedFunc) report(l *overlay.Link, space op.SpaceID, ops ...[]byte) {
 	}
 }
 
-// OnCarried sets the function that is told of each request for a receipt.
+// OnCarried sets the function that is told of each request for a receipt that carries its operation.
 func (r *Replica) OnCarried(f CarriedFunc) { r.carried = f }

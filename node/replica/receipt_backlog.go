@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// A request carries its whole operation. So writes that the links' windows cannot take yet are held, and then go in order to the
+// Most requests carry their operation. So writes that the links' windows cannot take yet are held, and then go in order to the
 // same few neighbours. Any other would have to fetch their ancestors over the same uplink.
 
 // urgency says how far a write's requests may exceed the windows.
@@ -75,7 +75,7 @@ func (r *Replica) noteSent(p *pendingWrite, l *overlay.Link, now time.Duration) 
 		r.overlay.NoteBacklog()
 	}
 	p.sent = slices.DeleteFunc(p.sent, func(s sentRequest) bool { return s.conn == l.Conn || !s.IsOpen() })
-	p.sent = append(p.sent, sentRequest{l.Conn, l.Upload().Send(key, len(p.entry.Op.Bytes), now)})
+	p.sent = append(p.sent, sentRequest{l.Conn, l.Upload().Send(key, len(r.requestFor(p, l)), now)})
 }
 
 // isUnderWay reports whether an operation's last request on a link must not be repeated yet.

@@ -31,15 +31,17 @@ func (p *pendingWrite) isBatched() bool {
 
 // addToBatches queues a write's request for each target. The caller must call flushBatches in the same step.
 func (r *Replica) addToBatches(p *pendingWrite, now time.Duration, out *step.Effects) {
-	encoded := p.entry.Op.Bytes
 	for _, l := range r.targets {
+		encoded := r.requestFor(p, l)
 		b := r.batchFor(l, p.space)
 		most := maxBatchBytes
 		if p.isHeld {
 			most = min(most, l.Upload().FrameBytes(now))
 		}
 		isFull := len(b.ops) == limits.ReceiptsPerPush || b.bytes+len(encoded) > most
-		if isFull && len(b.ops) > 0 {
+		// The receiver handles the ids of a frame first. They must not overtake older writes, since it may owe only so many receipts.
+		wouldOvertake := isID(encoded) && len(b.ops) > 0 && !isID(b.ops[len(b.ops)-1])
+		if isFull && len(b.ops) > 0 || wouldOvertake {
 			r.sendBatch(b, out)
 		}
 		b.ops = append(b.ops, encoded)

@@ -70,6 +70,7 @@ type Replica struct {
 	owed    []owedReceipt
 	turn    int
 	carried CarriedFunc // may be nil
+	holds   HoldsFunc   // may be nil
 	targets []*overlay.Link
 	batches []*requestBatch // empty between steps
 	quorums *Quorums        // nil if no space has beacons
@@ -173,12 +174,25 @@ func (r *Replica) ask(p *pendingWrite, now time.Duration, out *step.Effects) {
 func (r *Replica) send(p *pendingWrite, now time.Duration, out *step.Effects) {
 	for _, l := range r.targets {
 		r.noteSent(p, l, now)
-		r.carried.report(l, p.space, p.entry.Op.Bytes)
+		if !r.asksByID(p, l) {
+			r.carried.report(l, p.space, p.entry.Op.Bytes)
+		}
 	}
 	if p.isBatched() {
 		r.addToBatches(p, now, out)
 	} else if len(r.targets) > 0 {
+		r.sendAlone(p, out)
+	}
+}
+
+// sendAlone sends a write's request to each target in a frame of its own.
+func (r *Replica) sendAlone(p *pendingWrite, out *step.Effects) {
+	if !slices.ContainsFunc(r.targets, func(l *overlay.Link) bool { return r.asksByID(p, l) }) {
 		r.overlay.Broadcast(r.targets, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{p.entry.Op.Bytes}}, out)
+		return
+	}
+	for _, l := range r.targets {
+		r.overlay.Send(l, step.Reliable, &wire.Push{Space: p.space, Receipt: true, Ops: [][]byte{r.requestFor(p, l)}}, out)
 	}
 }
 
@@ -233,7 +247,7 @@ func (r *Replica) Owe(l *overlay.Link, space op.SpaceID, id op.ID) {
 	r.owe(owedReceipt{space: space, id: id, conn: l.Conn, wasWaiting: true})
 }
 
-// owe records a request, or drops one if the connection is at its limit. An honest author repeats that, but with the whole operation.
+// owe records a request, or drops one if the connection is at its limit. An honest author repeats that, often with the whole operation.
 //
 // So an admitted operation takes the place of one that waits for its parents. It needs the place only for one commit. The other may
 // keep it until a whole backlog has arrived, and each write of that backlog would have to cross the link twice.
@@ -319,6 +333,9 @@ func (r *Replica) sendReceipts(l *overlay.Link, space op.SpaceID, ids []op.ID, o
 func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request uint64, id op.ID), out *step.Effects) {
 	if !l.Open(f.Space) {
 		return
+	}
+	if f.IDs.Len() == 0 {
+		l.TakesRequestsByID = true
 	}
 	for raw := range f.IDs.All() {
 		id := op.ID(raw)

@@ -96,9 +96,12 @@ func (h *host) disk() (saved []journal.Saved, strict []op.ID) {
 }
 
 // write signs an operation and saves it.
-func (h *host) write() *journal.Entry {
+func (h *host) write() *journal.Entry { return h.writeType("note") }
+
+// writeType is write for a node of a given type, whose length sets the operation's size.
+func (h *host) writeType(name string) *journal.Entry {
 	d := op.Draft{Kind: op.GraphEdit}
-	d.Add(op.Mutation{Code: op.CreateNode, Type: "note"})
+	d.Add(op.Mutation{Code: op.CreateNode, Type: name})
 	if _, err := h.journal.Author(h.log.ID, &d, 1, 0, &h.out); err != nil {
 		panic(err)
 	}

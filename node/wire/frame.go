@@ -54,7 +54,7 @@ type Hello struct {
 	Spaces   IDs
 }
 
-// Push carries operations, individually or, from version 2 on, in packs.
+// Push carries operations, individually or, from version 2 on, in packs. A request for receipts may have ids instead; see Receipt.
 type Push struct {
 	Space   [32]byte
 	Receipt bool  // requests a receipt once they are strictly committed
@@ -90,7 +90,7 @@ type ChainTip struct {
 	Seq         uint64
 }
 
-// Receipt confirms that the sender has strictly committed the listed operations.
+// Receipt confirms that the sender has strictly committed the listed operations. An empty one invites requests by id.
 type Receipt struct {
 	Space [32]byte
 	IDs   IDs

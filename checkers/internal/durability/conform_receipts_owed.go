@@ -103,7 +103,7 @@ func (d *Checker) noteRequests(e *sim.Event) []*trackedOp {
 	}
 	var requested []*trackedOp // the loop moves it to the heap, so it is declared after the returns that most packets take
 	for raw := range ops {
-		p := d.opInValue(raw)
+		p := d.requestedOp(raw)
 		if p == nil {
 			continue
 		}
@@ -117,6 +117,14 @@ func (d *Checker) noteRequests(e *sim.Event) []*trackedOp {
 		requested = append(requested, p)
 	}
 	return requested
+}
+
+// requestedOp returns the tracked operation that an item of a request for receipts carries or names, or nil.
+func (d *Checker) requestedOp(item []byte) *trackedOp {
+	if len(item) == len(decode.Key{}) {
+		return d.tracked[decode.Key(item)]
+	}
+	return d.opInValue(item)
 }
 
 // onlyRelaxed reports whether an operation was written, and no strict commit covers it or is pending.

@@ -109,7 +109,7 @@ var table = [count]Row{
 	EndSubscription:        {"EndSubscription", 6, op.CharterV1, "A client can end a subscription"},
 	WritesAwaitRevocations: {"WritesAwaitRevocations", 6, op.CharterV1, "Writes [wait](apps.md#writes-in-quick-succession) for their node's pending revocation"},
 	TaskRelinking:          {"TaskRelinking", 6, op.CharterV1, "A worker answers on another link if its assignment's has closed; after v0.6, on a link of any release"},
-	References:             {"References", 6, op.CharterV1, "After v0.4, gossip only names what a receipt request carried"},
+	References:             {"References", 6, op.CharterV1, "Ids replace repeats in gossip after v0.4, and in receipt requests after v0.6"},
 	ChatNotifications:      {"ChatNotifications", 6, op.CharterV1, "After v0.5, a message is one [notification](apps/hub.md#events), which reading it in Chat marks as read"},
 	GoalCreators:           {"GoalCreators", 6, op.CharterV1, "After v0.5, the views of Goals show creators"},
 	LinksBetweenSpaces:     {"LinksBetweenSpaces", 6, op.CharterV1, "After v0.6, a [link](apps.md#links-between-spaces) can name an element of another space"},

@@ -1,8 +1,8 @@
-# Three hosts return with backlogs, and one has 128 kbit/s. Pulls must omit what their connections have already carried, or the last
-# writes become durable too late (durability/eventual-durability).
+# Three hosts return with backlogs, and one has 128 kbit/s. Requests for receipts must not carry what the peer has
+# already pulled, or the last writes arrive too late (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 1818441384760890
-luck: 13
+luck: 216
 nodes: 3
 device: ""
 set:

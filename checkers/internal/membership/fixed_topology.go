@@ -39,6 +39,8 @@ func (o *Overlay) checkLinksInUse(at time.Duration, space decode.Key, g topology
 				p.Check()
 			case truth.LacksRelay(&o.truth.Signals):
 				p.Skip("no relay")
+			case o.truth.NeverConnect(h, peer):
+				p.Skip(truth.SkipTooFar)
 			default:
 				p.Check()
 				p.Fail(report.At(at, h, peer).Space(space),

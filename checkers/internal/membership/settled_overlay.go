@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
@@ -51,6 +52,26 @@ func (o *Overlay) topology(space decode.Key, anyConn bool) (g topology) {
 	return g
 }
 
+// without returns the overlay among the other hosts.
+func (g topology) without(hosts []sim.HostID) (rest topology) {
+	position := make([]int, len(g.hosts)) // in rest.hosts, from 1
+	for i, h := range g.hosts {
+		if !slices.Contains(hosts, h) {
+			rest.hosts = append(rest.hosts, h)
+			position[i] = len(rest.hosts)
+		}
+	}
+	rest.edges = make([][]int, len(rest.hosts))
+	for i, peers := range g.edges {
+		for _, k := range peers {
+			if from, to := position[i]-1, position[k]-1; from >= 0 && to >= 0 {
+				rest.edges[from] = append(rest.edges[from], to)
+			}
+		}
+	}
+	return rest
+}
+
 // skipUnsettledSpace counts the checks of one space that a sample omits because the network has not settled.
 func (o *Overlay) skipUnsettledSpace(hosts []sim.HostID) {
 	o.props.connectivity.Skip(skipUnsettled)
@@ -67,12 +88,19 @@ func (o *Overlay) skipUnsettledSpace(hosts []sim.HostID) {
 // largestComponent for the active views.
 func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, size int, inside, outside sim.HostID) {
 	isByzantineReplica := func(h truth.Host) bool { return !h.Honest && slices.Contains(h.Spaces, [32]byte(space)) }
-	if outside != 0 && slices.ContainsFunc(o.truth.Hosts, isByzantineReplica) {
+	hasByzantine := outside != 0 && slices.ContainsFunc(o.truth.Hosts, isByzantineReplica)
+	if hasByzantine {
 		o.anchorsOnly = max(o.anchorsOnly, hosts-size)
+	}
+	usesAnyConn := hasByzantine || outside != 0 && o.hasLeafChanged(at)
+	if usesAnyConn {
 		size, inside, outside = o.topology(space, true).largestComponent()
 	}
-	if outside != 0 && o.hasLeafChanged(at) {
-		size, inside, outside = o.topology(space, true).largestComponent()
+	if cutOff := o.truth.CutOffByDistance(space); outside != 0 && len(cutOff) > 0 {
+		o.props.connectivity.Skip(truth.SkipTooFar)
+		rest := o.topology(space, usesAnyConn).without(cutOff)
+		hosts = len(rest.hosts)
+		size, inside, outside = rest.largestComponent()
 	}
 	switch p := o.props.connectivity; {
 	case outside == 0:
@@ -146,6 +174,8 @@ func (o *Overlay) checkViewsFilled(at time.Duration, space decode.Key, hosts []s
 		p.Skip(skipLeaves)
 	case truth.LacksRelay(&o.truth.Signals):
 		p.Skip("no relay")
+	case active >= least-o.slotsBeyondReach(inMesh):
+		p.Skip(truth.SkipTooFar)
 	default:
 		p.Check()
 		p.Fail(report.At(at).Space(space).Want("at least %d of %d slots filled", least, slots).Got("%d", active),
@@ -174,6 +204,18 @@ func (o *Overlay) slotsOf(h sim.HostID) int {
 	links, _ := o.truth.LimitRange(h, truth.TabLinks)
 	_, side := o.truth.LimitRange(h, truth.SideLinks)
 	return min(o.truth.Views.Active, (links-side)/len(o.truth.Host(h).Spaces))
+}
+
+// slotsBeyondReach returns how many slots in the active views of some hosts must stay empty, because too few of the others are near enough.
+func (o *Overlay) slotsBeyondReach(hosts []sim.HostID) (n int) {
+	for _, h := range hosts {
+		if !o.hosts[h].hasViews {
+			continue
+		}
+		near := container.CountFunc(hosts, func(peer sim.HostID) bool { return peer != h && !o.truth.NeverConnect(h, peer) })
+		n += max(min(o.slotsOf(h), len(hosts)-1)-near, 0)
+	}
+	return n
 }
 
 // A host whose link is saturated gives up its neighbours, and the others swap theirs when it returns.

@@ -41,7 +41,10 @@ func (b *History) TooFarFromReplicas(author sim.HostID, space decode.Key) bool {
 	if len(b.PlacementsInForce(author, space)) > 0 || b.CanAskQuorum(author, space, serves) {
 		return false
 	}
-	isTooFar := func(h sim.HostID) bool { return h != author && serves(h) && b.Truth.NeverConnect(author, h) }
+	isTooFar := func(h sim.HostID) bool {
+		wouldServe := serves(h) || slices.Contains(b.Truth.CutOffByDistance(space), h)
+		return h != author && wouldServe && b.Truth.NeverConnect(author, h)
+	}
 	return slices.ContainsFunc(b.Truth.HostsOf(space), isTooFar)
 }
 

@@ -21,7 +21,7 @@ const (
 // InCore reports whether a host is in the core.
 func (t Index) InCore(h sim.HostID) bool { return !t.FaultLastsOn(h) && !t.IsRetired(h) }
 
-// FaultLastsOn reports whether a fault on a host never ends.
+// FaultLastsOn reports whether a fault on a host never ends. That includes being CutOffByDistance in any of its spaces.
 func (t Index) FaultLastsOn(h sim.HostID) bool { return t.faultIndex().outside.Has(int(h)) }
 
 // HasLastingFaults reports whether some host may be outside the core.

@@ -19,6 +19,8 @@ type faultIndex struct {
 	byHost         map[sim.HostID][]int // indexes into Reach, by Cut.Only
 	firstOfKind    []sim.Window         // the earliest fault of each kind
 	faults         int                  // how many faults it was built from
+
+	cutOff map[[32]byte][]sim.HostID // by space, those of outside that distance has put there
 }
 
 // intervals are closed time intervals, ascending and disjoint.
@@ -64,6 +66,7 @@ func (t *Truth) faultIndex() *faultIndex {
 			x.outside.Add(int(h))
 		}
 	}
+	Index{t}.indexDistances(x)
 	for i, c := range t.Reach {
 		x.byHost[c.Only] = append(x.byHost[c.Only], i)
 	}

@@ -46,11 +46,6 @@ func (t Index) TooFarFrom(p *Placement, client sim.HostID) bool {
 	return !QuorumMet(p, isNear) || QuorumMet(p, t.InCore) && !QuorumMet(p, staysNear)
 }
 
-// NeverConnect reports whether two hosts are so far apart that no node could open a connection between them.
-func (t Index) NeverConnect(a, b sim.HostID) bool {
-	return t.Net.DialsTimeOut != nil && t.Net.DialsTimeOut(a, b)
-}
-
 // minRTO is the retransmission timeout of a reliable channel between nearby hosts. Between others it is two round
 // trips.
 const minRTO = 200 * time.Millisecond

@@ -17,6 +17,8 @@ func (n *Node) onPacket(in *step.Packet) {
 	}
 	if in.Channel == step.Reliable {
 		n.overlay.NoteReliable(len(in.Bytes))
+	} else {
+		n.overlay.NoteUnreliable(len(in.Bytes))
 	}
 	if frame, ok := n.overlay.Receive(l, in, n.out); ok {
 		n.onFrame(l, in.Channel, frame)

@@ -89,6 +89,66 @@ func TestShortQueueMakesALeafDuringABacklog(t *testing.T) {
 	}
 }
 
+// TestOnlyAQuietProbeShowsALongDistance gives a node with a backlog one peer, whose first answer takes as long as all later ones.
+func TestOnlyAQuietProbeShowsALongDistance(t *testing.T) {
+	const far = longestPath + 600*time.Millisecond
+	for _, c := range []struct {
+		name             string
+		handshake, later time.Duration
+		sent, rate       int // before the first probe, and until its answer
+		wantLeaf         bool
+	}{
+		{"a quiet link", far, far, 0, 0, false},
+		{"a full downlink", far, far, 0, 8000, true},
+		{"a full uplink", far, far, 16_000, 0, true},
+		{"a prompt handshake", prompt, far, 0, 0, true},
+		{"a later queue", far, far + time.Second, 0, 0, true},
+	} {
+		r := &probedRig{rig: newMember(1, 8), delay: everyPeer(far)}
+		r.At(time.Second)
+		l := r.accept(11, 11, false)
+		r.run(c.handshake)
+		r.Take(l, &wire.Neighbour{Space: theSpace}, &r.out)
+		r.noteSent(c.sent)
+		r.Probe(l, &r.out)
+		r.rate = c.rate
+		r.run(far + 2*rigStep)
+		r.rate, r.delay = 16_000, everyPeer(c.later)
+		for i := 0; i < 30 && !r.IsLeaf(); i++ {
+			r.NoteBacklog()
+			r.run(time.Second)
+		}
+		if r.IsLeaf() != c.wantLeaf {
+			t.Errorf("%s: leaf: %v, want %v", c.name, r.IsLeaf(), c.wantLeaf)
+		}
+	}
+}
+
+// TestBacklogAwaitsTheAnswerOfADistantPeer silences the near peer of a node whose other peer needs longer to answer than watchGap.
+func TestBacklogAwaitsTheAnswerOfADistantPeer(t *testing.T) {
+	const far = 3 * watchGap
+	r := &probedRig{rig: newMember(1, 8), delay: everyPeer(far)}
+	r.At(time.Second)
+	l := r.accept(11, 11, false)
+	r.run(far)
+	r.Take(l, &wire.Neighbour{Space: theSpace}, &r.out)
+	r.Probe(l, &r.out)
+	r.run(far + 2*rigStep)
+	near := r.accept(12, 12, false)
+	r.Take(near, &wire.Neighbour{Space: theSpace}, &r.out)
+	r.rate, r.delay = 1000, func(p step.Addr) time.Duration { return map[step.Addr]time.Duration{11: far, 12: late}[p] }
+	for i := range 15 {
+		r.NoteBacklog()
+		r.NoteUnstored()
+		if r.IsDraining() {
+			r.Probe(near, &r.out)
+		}
+		if _, changed := r.runUntilChange(time.Second); changed {
+			t.Fatalf("a leaf after %d s, although peer 11 answers as fast as ever", i)
+		}
+	}
+}
+
 // TestOnePromptBridgeEndsAStay also checks that the linger doubles when the queue soon returns.
 func TestOnePromptBridgeEndsAStay(t *testing.T) {
 	r := newLeaf()

@@ -119,7 +119,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 			b = out.Copy(out.Scratch)
 			bytesOf[l.Version] = b
 		}
-		o.queue.noteSent(len(b))
+		o.noteSent(len(b))
 		if l.mustFragment(b) {
 			if fragmentsOf[l.Version] == nil {
 				fragmentsOf[l.Version] = wire.Fragments(b)
@@ -133,7 +133,7 @@ func (o *Overlay) Broadcast(links []*Link, ch step.Channel, f wire.Frame, out *s
 }
 
 func (o *Overlay) sendBytes(l *Link, ch step.Channel, frame []byte, out *step.Effects) {
-	o.queue.noteSent(len(frame))
+	o.noteSent(len(frame))
 	out.Scratch = frame
 	if l.mustFragment(frame) {
 		l.sendFragments(wire.Fragments(frame), out)

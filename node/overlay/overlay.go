@@ -70,6 +70,7 @@ type Overlay struct {
 	backoff     time.Duration
 	recentDials []recentDial
 	access      access
+	traffic     traffic
 	queue       queueWatch
 	leafState
 	backlog

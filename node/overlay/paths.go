@@ -20,6 +20,9 @@ type paths struct {
 	up, down *flow.Path
 	probe    *flow.Request // the last one
 	grant    *flow.Request // the probe that granted a slot, until the peer has reacted to it
+
+	probeMark     trafficMark // of one probe at a time
+	hadQuietProbe bool        // one has been answered that cannot have met a queue on the node's own link
 }
 
 func (p *paths) ensureAccess() *access {
@@ -112,6 +115,7 @@ func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 func (o *Overlay) registerProbe(l *Link, key flow.Key) {
 	probe := l.Upload().Send(key, 0, o.now)
 	l.paths.probe = &probe
+	o.markProbe(l)
 	if o.hasBacklog() {
 		o.awaitProbe(l)
 	}

@@ -1,6 +1,7 @@
 package overlay
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
@@ -25,7 +26,7 @@ const (
 	longQueue = 2 * time.Second
 
 	// A link can be full before the first probe is answered, and then even the fastest answer has waited. So no more than
-	// this is taken for a peer's distance.
+	// this is taken for a peer's distance, until a probe has been answered while the link was quiet.
 	longestPath = 1200 * time.Millisecond
 
 	meshRate = 250_000 // in bytes per second; a link that carries this much can afford the mesh, even if it is full
@@ -60,11 +61,16 @@ func (o *Overlay) NoteReliable(bytes int) {
 	q.heardAt = o.now
 	q.bytes += bytes + packetOverhead
 	q.gotten += bytes
+	o.traffic.noteReceived(bytes)
 }
 
-func (q *queueWatch) noteSent(bytes int) {
-	q.bytes += bytes + packetOverhead
-	q.sent += bytes
+// NoteUnreliable must be called for every other packet.
+func (o *Overlay) NoteUnreliable(bytes int) { o.traffic.noteReceived(bytes) }
+
+func (o *Overlay) noteSent(bytes int) {
+	o.queue.bytes += bytes + packetOverhead
+	o.queue.sent += bytes
+	o.traffic.noteSent(bytes, o.now)
 }
 
 // MayBeSlow reports whether the node is a leaf, or is finding out whether it should be one. Whatever it sends to many peers at once
@@ -73,7 +79,7 @@ func (o *Overlay) MayBeSlow() bool { return o.isLeaf || o.queue.lateSince != 0 }
 
 // promptDelay returns the longest delay of an answer on a link that has met no queue.
 func (o *Overlay) promptDelay(l *Link) time.Duration {
-	distance := min(l.roundTrip(), longestPath)
+	distance := l.distance()
 	switch {
 	case o.hasBacklog() && o.queue.lateSince != 0: // the windows of a full link let its queue come and go
 		return distance + flow.PromptDelay/2
@@ -94,6 +100,7 @@ func (o *Overlay) awaitProbe(l *Link) {
 func (o *Overlay) noteRoundTrip(l *Link) {
 	q, delay := &o.queue, l.Upload().Delay()
 	q.reachedAt = max(q.reachedAt, o.now-delay)
+	o.noteIfQuiet(l, o.now-delay)
 	if delay < o.promptDelay(l) {
 		q.dueAt, q.lateSince, q.promptAt = 0, 0, o.now
 	}
@@ -126,7 +133,7 @@ func (o *Overlay) watchQueue(out *step.Effects) bool {
 	if o.IsDraining() { // the backlog has been slow for as long already
 		period = watchGap
 	}
-	if q.lateSince == 0 || !isHeard || o.now < q.lateSince+period {
+	if q.lateSince == 0 || !isHeard || o.now < q.lateSince+period || o.awaitsDistantPeer() {
 		return false
 	}
 	isSlow := max(q.sent, q.gotten) < int(meshRate*(o.now-q.lateSince)/time.Second)
@@ -134,13 +141,25 @@ func (o *Overlay) watchQueue(out *step.Effects) bool {
 	return isSlow
 }
 
+// awaitsDistantPeer reports whether a peer has not had the time to refute a queue. Near peers may all be silent for other reasons.
+func (o *Overlay) awaitsDistantPeer() bool {
+	return slices.ContainsFunc(o.links, func(l *Link) bool {
+		return l.paths.hadQuietProbe && o.isWatched(l) && o.now < o.queue.lateSince+l.distance()+flow.PromptDelay
+	})
+}
+
+// isWatched reports whether probeForQueue may probe a link.
+func (o *Overlay) isWatched(l *Link) bool {
+	isUsed := len(l.active) > 0 || o.MayBeSlow() && (len(l.bridged) > 0 || o.Pinned(l))
+	return isUsed && l.AnswersProbes()
+}
+
 // probeForQueue probes the next neighbour. While the link may be slow, it probes every neighbour, bridge and pinned peer.
 func (o *Overlay) probeForQueue(out *step.Effects) {
 	o.queue.bytes, o.queue.countedAt, o.queue.probedAt = 0, o.now, o.now
 	for i := range o.links {
 		l := o.links[(o.ticks+i)%len(o.links)]
-		isUsed := len(l.active) > 0 || o.MayBeSlow() && (len(l.bridged) > 0 || o.Pinned(l))
-		if !isUsed || !l.AnswersProbes() {
+		if !o.isWatched(l) {
 			continue
 		}
 		o.Probe(l, out)

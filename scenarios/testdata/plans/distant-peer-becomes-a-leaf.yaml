@@ -1,5 +1,5 @@
-# An author's only peer is so far away that it takes the distance for a queue, and becomes a leaf. The author must ask it for receipts
-# although it is no neighbour (durability/durable-latency).
+# An author's only peer is so far away that it may take the distance for a queue. If it becomes a leaf, the author must ask it for
+# receipts although it is no neighbour (durability/durable-latency).
 lgos-sim-plan: 1
 seed: 2999668961063101
 nodes: 3

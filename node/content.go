@@ -53,6 +53,8 @@ func (h contentHost) FormerBeacons(log *journal.Log) []step.Addr {
 
 func (h contentHost) Acquaintances(log *journal.Log) []step.Addr { return h.n.overlay.Holders(log.ID) }
 
+func (h contentHost) IsJammed() bool { return h.n.overlay.IsJammed() }
+
 func (h contentHost) LinkVersion(peer step.Addr, log *journal.Log) uint8 {
 	for _, l := range slices.Backward(h.n.overlay.Links()) {
 		if l.Peer == peer && l.Open(log.ID) {

@@ -45,9 +45,13 @@ type recentDial struct {
 const reachInterval = time.Second
 
 // Reach returns an open link to any peer, neighbour or not, and keeps it for a while. It returns nil until the
-// handshake completes. However often it is called, it dials a peer at most once per reachInterval.
+// handshake completes. However often it is called, it dials a peer at most once per reachInterval, and not
+// while the node's link is jammed.
 func (o *Overlay) Reach(p step.Addr, out *step.Effects) *Link {
 	if !o.hasLinkTo(p) {
+		if o.IsJammed() {
+			return nil
+		}
 		o.recentDials = slices.DeleteFunc(o.recentDials, func(r recentDial) bool { return o.now >= r.at+reachInterval })
 		if slices.ContainsFunc(o.recentDials, func(r recentDial) bool { return r.peer == p }) {
 			return nil

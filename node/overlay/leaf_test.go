@@ -220,3 +220,17 @@ func TestLeafWithABeaconKeepsOneBridge(t *testing.T) {
 		t.Errorf("the bridges are %v, and the link to the beacon is %v", got, r.LinkTo(9))
 	}
 }
+
+func TestJammedLeafDialsOnDemandOnlyOnceItsQueueHasGone(t *testing.T) {
+	const stranger = 77
+	r := newLeaf()
+	r.run(2 * proofPeriod)
+	if r.Reach(stranger, &r.out); !r.IsJammed() || r.LinkTo(stranger) != nil {
+		t.Fatalf("with late answers: jammed %v, link %v; want a jam and no dial", r.IsJammed(), r.LinkTo(stranger))
+	}
+	r.delay = everyPeer(prompt)
+	r.run(late + proofPeriod)
+	if r.Reach(stranger, &r.out); r.IsJammed() || r.LinkTo(stranger) == nil {
+		t.Errorf("with prompt answers: jammed %v, link %v; want a dial", r.IsJammed(), r.LinkTo(stranger))
+	}
+}

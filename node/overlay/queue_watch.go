@@ -111,6 +111,12 @@ func (o *Overlay) MayBeQueued(sentAt time.Duration) bool {
 	return o.isLeaf && o.queue.reachedAt < sentAt+proofPeriod && o.now < sentAt+timing.LeafRotation
 }
 
+// IsJammed reports whether a link that may be slow has a queue now, so that whatever can wait must wait. One prompt answer ends that.
+//
+// Once a queue outlasts the retransmission timeout, every connection with data under way sends that data again and again. A few small
+// frames on each then keep the link full of copies for good, and every further connection adds its keep-alive checks.
+func (o *Overlay) IsJammed() bool { return o.MayBeSlow() && o.queue.isOverdue(o.now) }
+
 // isOverdue reports whether no probe has been answered in time.
 func (q *queueWatch) isOverdue(now time.Duration) bool { return q.dueAt != 0 && now >= q.dueAt }
 

@@ -72,6 +72,8 @@ type Host interface {
 	HeardAt(step.Addr) time.Duration
 	// LastHeardAt is HeardAt for the peer that was heard last.
 	LastHeardAt() time.Duration
+	// IsJammed reports whether the node's link is slow and has a queue, which offers and answers must not join.
+	IsJammed() bool
 	Uplink() *flow.Access
 	Downlink() *flow.Access
 	// ProbeUplink measures the uplink's queue with the help of the neighbours in a space.

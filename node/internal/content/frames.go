@@ -1,6 +1,7 @@
 package content
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"slices"
@@ -175,8 +176,11 @@ func (s *Store) sendOrQueue(f outgoing) bool {
 	return true
 }
 
-// transmit hands a frame to its link, and reports whether that took it.
+// transmit hands a frame to its link, and reports whether that took it. A jammed link takes none.
 func (s *Store) transmit(f outgoing) bool {
+	if s.Host.IsJammed() {
+		return false
+	}
 	sent := s.Host.SendDirect(f.peer, f.log, f.topic, step.Reliable, f.body)
 	if sent && f.chunkOf != nil {
 		s.served++
@@ -198,6 +202,17 @@ func (s *Store) waitingFor(peer step.Addr, log *journal.Log) (frames int) {
 
 func (s *Store) send(peer step.Addr, log *journal.Log, body []byte) bool {
 	return s.Send(peer, log, Topic, body, nil)
+}
+
+// sendRepeated is send for a frame that is repeated until it is answered. If a copy still waits, it only renews that one, or the
+// link would get the copies of all rounds at once.
+func (s *Store) sendRepeated(peer step.Addr, log *journal.Log, body []byte) bool {
+	i := slices.IndexFunc(s.outbox, func(x outgoing) bool { return x.peer == peer && x.log == log && bytes.Equal(x.body, body) })
+	if i < 0 {
+		return s.send(peer, log, body)
+	}
+	s.outbox[i].until = max(s.outbox[i].until, s.Host.Now()+chunkTimeout)
+	return true
 }
 
 // isBlock reports whether a frame carries a block. Of this package's frames, only those can be withdrawn while they wait.

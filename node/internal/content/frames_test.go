@@ -17,6 +17,7 @@ type busyHost struct {
 	sent []frameKind
 }
 
+func (h *busyHost) IsJammed() bool              { return false }
 func (h *busyHost) Now() time.Duration          { return time.Second }
 func (h *busyHost) After(time.Duration, func()) {}
 func (h *busyHost) Schema() uint64              { return Schema }

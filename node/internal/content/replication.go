@@ -111,12 +111,12 @@ func (s *Store) spread(it *item) {
 	}
 	sent := len(peers)+len(uninformed) == 0
 	for _, peer := range uninformed {
-		if s.send(peer, it.log, it.Notice.frame(it.op)) {
+		if s.sendRepeated(peer, it.log, it.Notice.frame(it.op)) {
 			sent = true
 		}
 	}
 	for _, peer := range peers {
-		if s.send(peer, it.log, s.offerTo(peer, it)) {
+		if s.sendRepeated(peer, it.log, s.offerTo(peer, it)) {
 			sent = true
 		}
 	}
@@ -168,7 +168,10 @@ func (s *Store) chooseNeighbours(it *item, holders []step.Addr) (peers []step.Ad
 		peers = append(peers, x.addr)
 	}
 	neighbours := s.Host.ContentNeighbours(it.log)
-	if len(neighbours) < s.Receipts && it.rounds > 0 || it.rounds >= patientRounds { // they run older releases, or are full
+	needsOthers := len(neighbours) < s.Receipts && it.rounds > 0 || it.rounds >= patientRounds // they run older releases, or are full
+	// The overlay of a node that is cut off dials for a way back. Further dials would all succeed at once, and swamp a slow link.
+	isAlone := len(neighbours) == 0 && s.isCutOff()
+	if needsOthers && !isAlone {
 		neighbours = slices.Concat(neighbours, s.Host.Acquaintances(it.log))
 	}
 	for range neighbours {

@@ -21,6 +21,8 @@ type paths struct {
 	probe    *flow.Request // the last one
 	grant    *flow.Request // the probe that granted a slot, until the peer has reacted to it
 
+	hasRefused bool // the node has refused the peer a slot in the space of its grants, and has not asked for one since
+
 	probeMark     trafficMark // of one probe at a time
 	hadQuietProbe bool        // one has been answered that cannot have met a queue on the node's own link
 }
@@ -108,6 +110,7 @@ func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
 
 // sendNeighbour sends any neighbour request. Each counts as a probe, since an answer does not say to which it belongs.
 func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
+	l.paths.hasRefused = false
 	o.registerProbe(l, requestKey(f.Space))
 	o.Send(l, step.Reliable, f, out)
 }
@@ -141,6 +144,20 @@ func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
 		l.paths.probe = nil
 	}
 	l.paths.grant = nil
+}
+
+// noteRefusal is withdrawCrossedProbe for a request that the node refuses.
+//
+// A peer that believes that it is a neighbour sends probes, which have no lot, until the first refusal arrives. A grant behind that
+// refusal is declined as usual. If it were withdrawn, its answer would count for a later grant, and for all the data before that.
+func (o *Overlay) noteRefusal(l *Link, f *wire.Neighbour) {
+	if f.Space != l.Shared[0] {
+		return
+	}
+	if isProbe := f.Lot == 0; !isProbe || !l.paths.hasRefused {
+		o.withdrawCrossedProbe(l, f.Space)
+	}
+	l.paths.hasRefused = true
 }
 
 // Peers also send both kinds of answer unasked, so each counts only for the probes that it can answer. A wrong match would make

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -58,5 +59,27 @@ func TestWelcomeOfNoNeighbourIsInDoubt(t *testing.T) {
 		if got := l.Upload().IsInDoubt(); got == isNeighbour {
 			t.Errorf("a neighbour: %v; its Welcome is in doubt: %v", isNeighbour, got)
 		}
+	}
+}
+
+// The peer takes the first grant for the answer to its request, and probes its supposed neighbour until the refusal has left the
+// leaf's queue. It then declines every later grant, so each refusal of a further one would count for a grant behind more data.
+func TestPeersProbeWithdrawsNoGrantBehindARefusal(t *testing.T) {
+	r := newLeaf()
+	l := r.accept(20, 20, false)
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Neighbour{Space: theSpace, Lot: 7}, &r.out)
+	r.Probe(l, &r.out)
+	write := l.Upload().Send(flow.Key{Kind: flow.Receipt}, 8000, r.Now())
+	r.Take(l, &wire.Neighbour{Space: theSpace}, &r.out)
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
+	if !write.IsCarried() {
+		t.Fatal("the answer to a grant before a write was taken for proof that the write has passed")
+	}
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Neighbour{Space: theSpace, Lot: 8}, &r.out)
+	if l.paths.grant != nil {
+		t.Error("a grant that has crossed a new request is still awaited")
 	}
 }

@@ -85,15 +85,16 @@ func (v *view) onNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 		v.Send(l, step.Reliable, &wire.Welcome{Space: v.space}, out)
 		return
 	}
-	v.withdrawCrossedProbe(l, v.space)
 	w := v.requestFor(l.Peer)
 	crossed := w != nil && w.link != l && w.link.Version != 0 && w.tieBreak <= f.Lot
 	if crossed || !v.admits(l.Peer, f.Urgent) {
+		v.noteRefusal(l, f)
 		v.takeRequest(l) // the Disconnect also cancels any slot that the peer is granting
 		v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space, Peers: v.sample(l.Peer)}, out)
 		v.learn([]step.Addr{l.Peer}, nil)
 		return
 	}
+	v.withdrawCrossedProbe(l, v.space)
 	v.Send(l, step.Reliable, &wire.Welcome{Space: v.space}, out)
 	v.addActive(l, w != nil && w.outbound, out)
 	if f.Join && v.allowsWalk(l) {

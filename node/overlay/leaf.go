@@ -47,6 +47,8 @@ func (o *Overlay) Advance(out *step.Effects) {
 	case o.isLeaf:
 		if o.cfg.Leaf != AlwaysLeaf {
 			o.rejoinIfCaughtUp(out)
+		} else if o.queue.isOverdue(o.now) && o.now >= o.queue.probedAt+proofPeriod { // only an answer shows that the queue has gone
+			o.probeForQueue(out)
 		}
 	case o.cfg.Leaf == AlwaysLeaf || o.watchQueue(out):
 		o.becomeLeaf(out)

@@ -234,3 +234,36 @@ func TestJammedLeafDialsOnDemandOnlyOnceItsQueueHasGone(t *testing.T) {
 		t.Errorf("with prompt answers: jammed %v, link %v; want a dial", r.IsJammed(), r.LinkTo(stranger))
 	}
 }
+
+func TestJamEndsWithTheLastProbedLink(t *testing.T) {
+	r := newLeaf()
+	r.run(2 * proofPeriod)
+	for _, l := range slices.Clone(r.Links()) {
+		r.closeLink(l, true, &r.out)
+	}
+	if r.IsJammed() {
+		t.Error("jammed, although no peer is left that could refute it")
+	}
+}
+
+func TestLatePeersCannotProlongAJam(t *testing.T) {
+	r := newLeaf()
+	r.run(2*proofPeriod + longestJam)
+	if !r.IsLeaf() || r.IsJammed() {
+		t.Errorf("leaf %v, jammed %v; want a leaf that is no longer jammed", r.IsLeaf(), r.IsJammed())
+	}
+}
+
+func TestJamOfAPermanentLeafEndsWithItsQueue(t *testing.T) {
+	r := newProbedRig(AlwaysLeaf, 2)
+	r.delay = everyPeer(proofPeriod)
+	r.NoteBacklog()
+	r.Probe(r.LinkTo(2), &r.out)
+	if r.run(proofPeriod - rigStep); !r.IsJammed() {
+		t.Fatal("a late probe makes no jam")
+	}
+	r.delay = everyPeer(prompt)
+	if r.run(2 * proofPeriod); r.IsJammed() {
+		t.Error("jammed, although the bridge would answer promptly")
+	}
+}

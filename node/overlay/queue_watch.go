@@ -29,6 +29,9 @@ const (
 	// this is taken for a peer's distance, until a probe has been answered while the link was quiet.
 	longestPath = 1200 * time.Millisecond
 
+	// Peers that answer late on purpose look like a queue. By this time, a leaf has replaced two of its bridges.
+	longestJam = 2 * timing.LeafRotation
+
 	meshRate = 250_000 // in bytes per second; a link that carries this much can afford the mesh, even if it is full
 )
 
@@ -112,10 +115,14 @@ func (o *Overlay) MayBeQueued(sentAt time.Duration) bool {
 }
 
 // IsJammed reports whether a link that may be slow has a queue now, so that whatever can wait must wait. One prompt answer ends that.
+// So does the loss of all peers that could give one, and longestJam.
 //
 // Once a queue outlasts the retransmission timeout, every connection with data under way sends that data again and again. A few small
 // frames on each then keep the link full of copies for good, and every further connection adds its keep-alive checks.
-func (o *Overlay) IsJammed() bool { return o.MayBeSlow() && o.queue.isOverdue(o.now) }
+func (o *Overlay) IsJammed() bool {
+	isLate := o.queue.isOverdue(o.now) && o.now < o.queue.dueAt+longestJam
+	return o.MayBeSlow() && isLate && slices.ContainsFunc(o.links, o.isWatched)
+}
 
 // isOverdue reports whether no probe has been answered in time.
 func (q *queueWatch) isOverdue(now time.Duration) bool { return q.dueAt != 0 && now >= q.dueAt }

@@ -149,7 +149,7 @@ func (q *Quorums) watchRequests(r *round, now time.Duration, out *step.Effects) 
 		}
 		l := q.host.Links.Link(v.conn)
 		if l != nil && q.host.isLeaf() && !l.Upload().IsIdle() { // the answer also frees the window of the requests behind this one
-			q.host.Links.Probe(l, out)
+			q.host.Leaf.Probe(l, out)
 		}
 	}
 }

@@ -106,9 +106,15 @@ func (w *fullDiskWires) Send(l *overlay.Link, ch step.Channel, f wire.Frame, out
 	w.wasted += len(f.(*wire.Ask).Ops)
 }
 
-func (w *fullDiskWires) Probe(l *overlay.Link, _ *step.Effects) {
-	if l.Conn == w.full {
-		l.Upload().Send(flow.Key{Kind: flow.Probe}, 0, w.now)
+// fullDiskLeaf is a leaf whose probes go to the beacon with the full disk.
+type fullDiskLeaf struct {
+	forcedLeaf
+	wires *fullDiskWires
+}
+
+func (f fullDiskLeaf) Probe(l *overlay.Link, _ *step.Effects) {
+	if l.Conn == f.wires.full {
+		l.Upload().Send(flow.Key{Kind: flow.Probe}, 0, f.wires.now)
 	}
 }
 
@@ -123,7 +129,7 @@ func TestLeafReplacesABeaconThatStoresNothing(t *testing.T) {
 			h, plain, q := client(1)
 			w, durable := &fullDiskWires{slowWires: slowWires{wires: plain, now: time.Second}}, 0
 			inject(w, conn)
-			q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), forcedLeaf{h.overlay}
+			q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), fullDiskLeaf{forcedLeaf{h.overlay}, w}
 			q.host.Durable = func(uint64, op.ID) { durable++ }
 			for _, b := range []step.Addr{101, 102} {
 				q.spaces[0].stateOf(b).rank = 1000

@@ -39,7 +39,6 @@ type Links interface {
 	Reach(peer step.Addr, out *step.Effects) *overlay.Link
 	Pin(peers ...step.Addr)
 	Link(c step.Conn) *overlay.Link
-	Probe(l *overlay.Link, out *step.Effects)
 	Send(l *overlay.Link, ch step.Channel, f wire.Frame, out *step.Effects)
 }
 
@@ -50,6 +49,7 @@ type Leaf interface {
 	NoteBacklog()
 	NoteUnstored()
 	NoteStored()
+	Probe(l *overlay.Link, out *step.Effects)
 }
 
 // Host is what Quorums needs from its node.

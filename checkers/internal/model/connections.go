@@ -22,6 +22,8 @@ type Conn struct {
 	flow   *flow // nil unless it is up between honest hosts
 	states []any // see StateOf
 
+	peerID step.Conn // the peer's id for it, as far as Stalls has seen; 0 before the first message
+
 	DialedAt time.Duration
 	Opened   sim.Key // the step in which it came up
 }

@@ -91,8 +91,8 @@ func (s *Stalls) Observe(e *sim.Event) {
 		}
 	case sim.OnPacket:
 		in := e.Input.(*step.Packet)
-		if f := s.flowOn(e.Host, in.Conn); f != nil && in.Channel == step.Reliable {
-			f.back.arrive(fingerprintOf(e, in.Bytes), now)
+		if c := s.conns.Get(e.Host, in.Conn); c != nil && c.flow != nil && in.Channel == step.Reliable {
+			c.flow.back.arrive(c, fingerprintOf(e, in.Bytes), now)
 		}
 	case sim.OnDrained: // the credit ran out when the bytes that have now left were sent
 		if f := s.flowOn(e.Host, e.Input.(*step.Drained).Conn); f != nil {
@@ -139,16 +139,27 @@ func (f *flow) disconnect(c step.Conn, now time.Duration, closed bool) {
 	f.inFlight = append([]sentMessage(nil), f.inFlight...) // frees the room that a burst took
 }
 
-// arrive ends the flight of a message, and of those before it on its connection, which a fault has altered.
-func (f *flow) arrive(message fingerprint, now time.Duration) {
-	i := slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return !m.closed && m.content == message })
+// indexOf finds a message that has arrived on a connection, or returns -1. Events do not pair the ends of a connection, and two
+// connections may carry equal messages. So it looks first at the sender's connection of the previous message.
+func (f *flow) indexOf(c *Conn, message fingerprint) int {
+	i := slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return m.conn == c.peerID && m.content == message })
+	if i < 0 {
+		i = slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return !m.closed && m.content == message })
+	}
 	if i < 0 {
 		i = slices.IndexFunc(f.inFlight, func(m sentMessage) bool { return m.content == message })
 	}
+	return i
+}
+
+// arrive ends the flight of a message, and of those before it on its connection, which a fault has altered.
+func (f *flow) arrive(c *Conn, message fingerprint, now time.Duration) {
+	i := f.indexOf(c, message)
 	if i < 0 {
 		return
 	}
 	arrived := f.inFlight[i]
+	c.peerID = arrived.conn
 	f.stall(arrived.due, now)
 	if due := arrived.due - f.margin; now-due >= noticedDelay {
 		f.delays = withPause(f.delays, due, now)

@@ -50,8 +50,11 @@ func (o *Overlay) Advance(out *step.Effects) {
 		} else if o.queue.isOverdue(o.now) && o.now >= o.queue.probedAt+proofPeriod { // only an answer shows that the queue has gone
 			o.probeForQueue(out)
 		}
-	case o.cfg.Leaf == AlwaysLeaf || o.watchQueue(out):
+	case o.cfg.Leaf == AlwaysLeaf:
 		o.becomeLeaf(out)
+	case o.watchQueue(out):
+		o.becomeLeaf(out)
+		o.queue.provenUntil = o.now + proofPeriod
 	}
 }
 

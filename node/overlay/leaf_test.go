@@ -235,6 +235,14 @@ func TestJammedLeafDialsOnDemandOnlyOnceItsQueueHasGone(t *testing.T) {
 	}
 }
 
+func TestNewLeafDoesNotDialIntoTheQueueThatMadeItOne(t *testing.T) {
+	const stranger = 77
+	r := newLeaf()
+	if r.Reach(stranger, &r.out); r.LinkTo(stranger) != nil {
+		t.Error("it dialled before any of its probes was answered")
+	}
+}
+
 func TestJamEndsWithTheLastProbedLink(t *testing.T) {
 	r := newLeaf()
 	r.run(2 * proofPeriod)

@@ -47,6 +47,8 @@ type queueWatch struct {
 	reachedAt time.Duration // when the latest probe that has been answered was sent
 	promptAt  time.Duration // of the last answer that met no queue
 
+	provenUntil time.Duration // a queue that has made the node a leaf stands until then, unless an answer is prompt
+
 	lateSince    time.Duration // 0 unless all answers are late
 	sent, gotten int           // bytes since then
 }
@@ -105,7 +107,7 @@ func (o *Overlay) noteRoundTrip(l *Link) {
 	q.reachedAt = max(q.reachedAt, o.now-delay)
 	o.noteIfQuiet(l, o.now-delay)
 	if delay < o.promptDelay(l) {
-		q.dueAt, q.lateSince, q.promptAt = 0, 0, o.now
+		q.dueAt, q.lateSince, q.provenUntil, q.promptAt = 0, 0, 0, o.now
 	}
 }
 
@@ -120,6 +122,9 @@ func (o *Overlay) MayBeQueued(sentAt time.Duration) bool {
 // Once a queue outlasts the retransmission timeout, every connection with data under way sends that data again and again. A few small
 // frames on each then keep the link full of copies for good, and every further connection adds its keep-alive checks.
 func (o *Overlay) IsJammed() bool {
+	if o.now < o.queue.provenUntil { // a new leaf would otherwise dial the peers again that it has just dismissed
+		return true
+	}
 	isLate := o.queue.isOverdue(o.now) && o.now < o.queue.dueAt+longestJam
 	return o.MayBeSlow() && isLate && slices.ContainsFunc(o.links, o.isWatched)
 }

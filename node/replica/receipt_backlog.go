@@ -35,7 +35,7 @@ func (r *Replica) askFirst(p *pendingWrite, now time.Duration, out *step.Effects
 		r.ask(p, now, out)
 	}
 	p.urgency = paced
-	r.probeSilent(r.targets, now, out)
+	r.probeSilent(r.targets, r.cfg.Retry, now, out)
 	r.holdIfBlocked(p, now)
 }
 
@@ -236,11 +236,11 @@ func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
 	return isLinkFull && (p.isHeld || r.countMissing(p, now) <= 0)
 }
 
-// probeSilent probes the neighbours that have left requests unanswered. One that declines a receipt says nothing, so only the
-// answer to a probe shows that a request may be repeated.
-func (r *Replica) probeSilent(links []*overlay.Link, now time.Duration, out *step.Effects) {
+// probeSilent probes the neighbours that have left requests unanswered for some time. One that declines a receipt says nothing,
+// so only the answer to a probe shows that a request may be repeated.
+func (r *Replica) probeSilent(links []*overlay.Link, silence, now time.Duration, out *step.Effects) {
 	for _, l := range links {
-		if isMeasured(l) && (l.Upload().IsSilent(r.cfg.Retry, now) || r.hasRequestInDoubt(l)) {
+		if isMeasured(l) && (l.Upload().IsSilent(silence, now) || r.hasRequestInDoubt(l)) {
 			r.overlay.Probe(l, out)
 		}
 	}

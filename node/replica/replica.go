@@ -383,7 +383,7 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 	}
 	if r.hasSlowBacklog() {
 		r.retryInOrder(now, out)
-		r.probeSilent(r.overlay.Links(), now, out)
+		r.probeSilent(r.overlay.Links(), r.cfg.Retry, now, out)
 		return r.cfg.Retry / 2
 	}
 	for _, p := range r.waiting {
@@ -405,7 +405,8 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 	}
 	r.flushBatches(out)
 	if len(r.waiting) > 0 {
-		r.probeSilent(r.overlay.Links(), now, out)
+		// The receipt for an earlier request restarts a silence. A whole period of it would end just after this call.
+		r.probeSilent(r.overlay.Links(), r.cfg.Retry/2, now, out)
 	}
 	return wait
 }

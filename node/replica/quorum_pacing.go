@@ -64,6 +64,15 @@ func (r *round) isUnderWay() bool {
 	})
 }
 
+// awaitsOtherBeacons reports whether a write round should outlast the lack of a quorum, because a new one would send its operations
+// again to beacons that have them. A fast link can afford that, if later writes then get into the batch.
+func (q *Quorums) awaitsOtherBeacons(r *round) bool {
+	if len(r.space.unsent) > 0 && !q.host.isSlow() {
+		return false
+	}
+	return slices.ContainsFunc(r.votes, func(v vote) bool { return r.isStoredBy(&v) && v.request.IsOpen() })
+}
+
 // differsInPlacements reports whether a beacon has stored a write round's operations, but knew other placements than this node does.
 func (r *round) differsInPlacements(v *vote) bool {
 	return r.isStoredBy(v) && len(v.unknown) == 0 && v.epoch != r.space.epoch

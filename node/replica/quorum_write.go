@@ -107,7 +107,7 @@ func (q *Quorums) tryFinishWrite(r *round, now time.Duration, out *step.Effects)
 		return true
 	}
 	q.watchRequests(r, now, out)
-	if r.isUnderWay() {
+	if r.isUnderWay() || q.awaitsOtherBeacons(r) {
 		r.deadline = max(r.deadline, now+parentsTimeout+Pace)
 	}
 	if now < r.deadline {

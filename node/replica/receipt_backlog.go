@@ -231,8 +231,11 @@ func (r *Replica) countMissing(p *pendingWrite, now time.Duration) int {
 }
 
 // mayWait reports whether a write's retry can be put off, because the link has no room to spare and no peer has failed it.
+//
+// In the mesh, the oldest held write is always retried. It may wait for a neighbour that stays silent rather than for a window, and
+// all the others wait behind it.
 func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
-	isLinkFull := r.overlay.IsLeaf() || r.isAdvancing(p.space, now)
+	isLinkFull := r.overlay.IsLeaf() || r.isAdvancing(p.space, now) && p != r.held[0]
 	return isLinkFull && (p.isHeld || r.countMissing(p, now) <= 0)
 }
 

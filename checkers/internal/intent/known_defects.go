@@ -16,7 +16,7 @@ func (x *inspection) knownDefect(e evidence) *truth.KnownGap {
 	case len(e.misplaced) > 0:
 		known = cmp.Or(x.ignoredPendingEdit(e.misplaced...), x.movedTextOfLoser(e.misplaced))
 	case e.repetition != nil:
-		known = x.keptRepetition(e.original, e.repetition)
+		known = cmp.Or(x.keptRepetition(e.original, e.repetition), x.cellInRepeatedRow(e.original, e.repetition))
 	}
 	for _, r := range e.blamed {
 		if known == nil && !r.denied {
@@ -86,6 +86,23 @@ func (x *inspection) keptRepetition(a, b *edit) *truth.KnownGap {
 	for _, e := range x.document.edits {
 		known := truth.GapIn(&x.truth.Hosts[e.host-1], e.life, truth.RepeatsInsertions)
 		if known != nil && e.number > a.number && !e.denied && e.changesBlocks() {
+			return known
+		}
+	}
+	return nil
+}
+
+// cellInRepeatedRow returns the known defect that explains why two equal rows both show, or nil: a released build has added a cell
+// to one of them.
+func (x *inspection) cellInRepeatedRow(a, b *edit) *truth.KnownGap {
+	d := x.document
+	for _, cell := range x.blocks {
+		row, author := d.creator(cell.parent), d.creator(cell.id)
+		isAdded := isCell(cell.kind) && !cell.placeholder && author != nil && author != row
+		if !isAdded || row != a && row != b {
+			continue
+		}
+		if known := truth.GapIn(&x.truth.Hosts[author.host-1], author.life, truth.RepeatsRows); known != nil {
 			return known
 		}
 	}

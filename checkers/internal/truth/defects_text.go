@@ -8,6 +8,9 @@ const VersionsMixForks Gap = "versions-mix-forks"
 // RepeatsInsertions is a defect of apply_block_op after equal concurrent insertions.
 const RepeatsInsertions Gap = "repeats-insertions"
 
+// RepeatsRows is a defect of apply_block_op in a table with equal concurrent rows.
+const RepeatsRows Gap = "repeats-rows"
+
 // ShowsSecondCopies is a defect of the views of a document that several devices have rewritten.
 const ShowsSecondCopies Gap = "shows-second-copies"
 
@@ -43,6 +46,11 @@ func textDefects() (rows []KnownGap) {
 				"intent/typed-text-in-place", "intent/untouched-blocks",
 			},
 			Instead: "Replicas have the same operations.",
+		}, KnownGap{
+			Gap: RepeatsRows, Build: build, FixedIn: "after " + released.V06,
+			What:       "makes both of two equal empty rows show when it adds a cell to the later one",
+			Properties: []string{"intent/same-change-once"},
+			Instead:    "Equal rows that get no cell still act as one.",
 		})
 	}
 	for _, build := range []string{released.V04, released.V05} {

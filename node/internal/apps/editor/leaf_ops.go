@@ -27,14 +27,22 @@ func (e *blockEdit) leafAt(i int) any {
 		return e.document
 	}
 	leaf := e.tree.Leaves[i]
+	if signature := e.signatureOf(leaf.ID.Op()); signature != nil {
+		return append(slices.Clip(signature), leaf.ID.Index())
+	}
+	return leaf.ID
+}
+
+// signatureOf returns that of the blocks that an operation created, or nil.
+func (e *blockEdit) signatureOf(creation op.ID) []byte {
 	for _, r := range e.history.Recorded {
 		for _, c := range r.Changes {
-			if r.ID == leaf.ID.Op() && c.Action == document.Create && len(c.Data) > 0 {
-				return append(slices.Clip(c.Data), leaf.ID.Index())
+			if r.ID == creation && c.Action == document.Create && len(c.Data) > 0 {
+				return c.Data
 			}
 		}
 	}
-	return leaf.ID
+	return nil
 }
 
 // positionBeside returns where in the body blocks go that are inserted before or after one.

@@ -47,8 +47,12 @@ func (e *blockEdit) repair() {
 // reliesOn reports whether the request names a block that an operation created, or one of those has text. Otherwise they are
 // shown only as the first of equal insertions. Another user may see another as the first, and keeping both would repeat it.
 func (e *blockEdit) reliesOn(creation op.ID) bool {
-	hasText := func(leaf *document.Block) bool { return leaf.ID.Op() == creation && leaf.Length() > 0 }
-	return e.block.ID.Op() == creation || slices.ContainsFunc(e.tree.Leaves, hasText)
+	return e.block.ID.Op() == creation || e.hasTextOf(creation)
+}
+
+// hasTextOf reports whether one of the leaves that an operation created has text.
+func (e *blockEdit) hasTextOf(creation op.ID) bool {
+	return slices.ContainsFunc(e.tree.Leaves, func(leaf *document.Block) bool { return leaf.ID.Op() == creation && leaf.Length() > 0 })
 }
 
 // newWrapper creates a quote, a list or an item.

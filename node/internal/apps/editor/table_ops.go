@@ -39,9 +39,30 @@ func (e *blockEdit) writeCells(assignment document.Change, signature []byte, cel
 		assignment.Blocks = append(assignment.Blocks, e.createdIn(x.Parent)...)
 	}
 	e.repair()
+	e.keepEmptyRows(cells)
 	e.record(assignment)
 	e.record(document.Change{Action: document.Create, To: e.document, Data: signature})
 	return err
+}
+
+// keepEmptyRows marks the empty rows that get cells as used. Another user may have inserted an equal row concurrently. The new cell
+// shows this one in any case, so the other must not be shown too, as the first of two unused rows would be.
+func (e *blockEdit) keepEmptyRows(cells []document.Insertion) {
+	keep := document.Change{Action: document.Keep, To: e.document}
+	for _, x := range cells {
+		creation := x.Parent.Op()
+		isCreated := func(leaf *document.Block) bool { return leaf.ID.Op() == creation }
+		i := slices.IndexFunc(e.tree.Leaves, isCreated)
+		if i < 0 || e.signatureOf(creation) == nil || e.hasTextOf(creation) {
+			continue
+		}
+		if leaf := e.tree.Leaves[i].ID; !slices.Contains(keep.Blocks, leaf) {
+			keep.Blocks = append(keep.Blocks, leaf)
+		}
+	}
+	if len(keep.Blocks) > 0 {
+		e.record(keep)
+	}
 }
 
 // fill replaces a placeholder with a cell.

@@ -41,7 +41,9 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 	}
 	t.Net.DialsTimeOut = func(a, b netsim.HostID) bool {
 		isDirect := netsim.Direct(net.NAT(a), net.NAT(b)) // the way through a relay may be shorter
-		return isDirect && net.Latency(a, b)+net.Latency(b, a) >= spec.DialTimeout
+		base := net.Latency(a, b) + net.Latency(b, a)
+		median := time.Duration((1+s.Network.Jitter/2)*float64(base)) + s.Network.JitterTime
+		return isDirect && median >= spec.DialTimeout
 	}
 	t.Node = checkers.NodeFigures{
 		GossipPeriod: spec.GossipPeriod(s.Node),

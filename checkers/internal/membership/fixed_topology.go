@@ -39,7 +39,7 @@ func (o *Overlay) checkLinksInUse(at time.Duration, space decode.Key, g topology
 				p.Check()
 			case truth.LacksRelay(&o.truth.Signals):
 				p.Skip("no relay")
-			case o.truth.NeverConnect(h, peer):
+			case o.truth.TooFarApart(h, peer):
 				p.Skip(truth.SkipTooFar)
 			default:
 				p.Check()

@@ -212,7 +212,7 @@ func (o *Overlay) slotsBeyondReach(hosts []sim.HostID) (n int) {
 		if !o.hosts[h].hasViews {
 			continue
 		}
-		near := container.CountFunc(hosts, func(peer sim.HostID) bool { return peer != h && !o.truth.NeverConnect(h, peer) })
+		near := container.CountFunc(hosts, func(peer sim.HostID) bool { return peer != h && !o.truth.TooFarApart(h, peer) })
 		n += max(min(o.slotsOf(h), len(hosts)-1)-near, 0)
 	}
 	return n

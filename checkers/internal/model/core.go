@@ -43,7 +43,7 @@ func (b *History) TooFarFromReplicas(author sim.HostID, space decode.Key) bool {
 	}
 	isTooFar := func(h sim.HostID) bool {
 		wouldServe := serves(h) || slices.Contains(b.Truth.CutOffByDistance(space), h)
-		return h != author && wouldServe && b.Truth.NeverConnect(author, h)
+		return h != author && wouldServe && b.Truth.TooFarApart(author, h)
 	}
 	return slices.ContainsFunc(b.Truth.HostsOf(space), isTooFar)
 }
@@ -78,7 +78,7 @@ func (b *History) CanAskQuorum(author sim.HostID, space decode.Key, passes func(
 	}
 	return b.HasQuorum(author, space, func(h sim.HostID) bool {
 		isLinked := b.Truth.Links == nil || slices.Contains(b.Truth.Links(space, author), h)
-		return isLinked && passes(h) && !b.Truth.NeverConnect(author, h)
+		return isLinked && passes(h) && !b.Truth.TooFarApart(author, h)
 	})
 }
 

@@ -6,16 +6,16 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// A dial takes one round trip, and the transport fails it after a fixed time. Two hosts whose base latency exceeds that never
-// connect, whatever their nodes do. That matters only if no chain of honest replicas leads from one to the other, since a Byzantine
-// one need not forward anything. Such a split is a partition that never heals, so the hosts outside its largest part count as
-// under a lasting fault: they are outside the core.
+// Each end of a new connection waits for one round trip, and the transport fails it after a fixed time. Two hosts whose median round
+// trip exceeds that connect only by luck, whatever their nodes do. That matters only if no chain of honest replicas leads from one to
+// the other, since a Byzantine one need not forward anything. Such a split is a partition that may never heal, so the hosts outside
+// its largest part count as under a lasting fault: they are outside the core.
 
 // SkipTooFar is the reason to skip a case that needs a connection over such a distance.
 const SkipTooFar = "hosts too far apart to connect"
 
-// NeverConnect reports whether two hosts are so far apart that no node could open a connection between them.
-func (t Index) NeverConnect(a, b sim.HostID) bool {
+// TooFarApart reports whether two hosts are so far apart that no node could be sure to open a connection between them.
+func (t Index) TooFarApart(a, b sim.HostID) bool {
 	return t.Net.DialsTimeOut != nil && t.Net.DialsTimeOut(a, b)
 }
 
@@ -59,7 +59,7 @@ func (t Index) cutOffAmong(space [32]byte, hosts []sim.HostID) (cutOff []sim.Hos
 		if !isLinked(a, b) {
 			return false
 		}
-		isTooFar := t.NeverConnect(a, b)
+		isTooFar := t.TooFarApart(a, b)
 		isBlocked = isBlocked || isTooFar
 		return !isTooFar
 	}

@@ -153,7 +153,7 @@ type NetFigures struct {
 
 	Between func(a, b sim.HostID) time.Duration // the Latency of one pair of hosts, in either direction
 
-	// DialsTimeOut reports whether even the fastest round trip between two hosts outlasts a dial. It may be nil.
+	// DialsTimeOut reports whether at least half of the round trips between two hosts outlast a dial. It may be nil.
 	DialsTimeOut func(a, b sim.HostID) bool
 
 	// Rates returns those of a host's uplink and downlink in bit/s, where 0 means unlimited. It may be nil.

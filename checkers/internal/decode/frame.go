@@ -75,15 +75,20 @@ func (f *Frame) Number(width uint64) (n uint64) {
 
 // Push reads whether a push requests a receipt, and returns an iterator over its operations and packs.
 func (f *Frame) Push() (receipt bool, ops iter.Seq[[]byte]) {
+	return f.pushHeader(), f.pushedOps
+}
+
+func (f *Frame) pushHeader() (receipt bool) {
 	if f.varints {
 		f.Take(1)
 	}
-	receipt = f.Number(1)&1 == 1
-	return receipt, func(yield func([]byte) bool) {
-		for n := f.Number(2); n > 0 && len(f.Rest) > 0; n-- {
-			if raw := f.Take(f.Number(4)); raw == nil || !yield(raw) {
-				return
-			}
+	return f.Number(1)&1 == 1
+}
+
+func (f *Frame) pushedOps(yield func([]byte) bool) {
+	for n := f.Number(2); n > 0 && len(f.Rest) > 0; n-- {
+		if raw := f.Take(f.Number(4)); raw == nil || !yield(raw) {
+			return
 		}
 	}
 }

@@ -14,10 +14,15 @@ const opsTopic, elementTopic = 0, 1
 
 // OpsIn iterates over the operations and packs in a frame of any kind.
 func OpsIn(frame []byte) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) { yieldOpsIn(frame, yield) } // small enough to be inlined, so that no frame allocates
+}
+
+func yieldOpsIn(frame []byte, yield func([]byte) bool) {
 	if FrameKind(frame) == PushFrame {
 		f, _ := OpenFrame(frame)
-		_, ops := f.Push()
-		return ops
+		f.pushHeader()
+		f.pushedOps(yield)
+		return
 	}
 	class, f := OpenV3Frame(frame)
 	switch class {
@@ -35,16 +40,14 @@ func OpsIn(frame []byte) iter.Seq[[]byte] {
 		f.Number(0) // the next page
 		f.Number(0) // whether the sender is behind
 	default:
-		f.Rest = nil
+		return
 	}
-	return func(yield func([]byte) bool) {
-		for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
-			if class == gossipClass {
-				f.Number(0) // hops
-			}
-			if raw := f.Take(f.Number(0)); raw == nil || !yield(raw) {
-				return
-			}
+	for n := f.Number(0); n > 0 && len(f.Rest) > 0; n-- {
+		if class == gossipClass {
+			f.Number(0) // hops
+		}
+		if raw := f.Take(f.Number(0)); raw == nil || !yield(raw) {
+			return
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/jsonerr"
 )
 
 // FileName is the file name of a record.
@@ -196,7 +197,7 @@ func (p *reader) fail(field, why, fix string) error {
 
 func (p *reader) token(field string) (json.Token, error) {
 	t, err := p.dec.Token()
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+	if jsonerr.IsCutShort(err) {
 		return nil, p.fail(field, "the file ends in the middle", "it was cut short; "+p.again)
 	}
 	if err != nil {

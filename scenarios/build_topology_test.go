@@ -109,17 +109,17 @@ func TestLineClosesOverAbsentHosts(t *testing.T) {
 
 func TestPlacementAndTopologyMistakes(t *testing.T) {
 	for text, want := range map[string]string{
-		singles + "topology: lines":                                                            "did you mean line?",
-		singles + "edges: [[a, bb]]":                                                           `edges[0][1]: unknown group "bb"`,
-		singles + "edges: [[a, 9]]":                                                            "there is no host 9",
-		singles + "edges: [a, b]":                                                              "an edge is a pair",
-		singles + "edges: [[a, b], [c, d], [d, e]]":                                            "no path leads from",
-		singles + "topology: line\nnode: {receipts: 2}":                                        "too few for 2 receipts",
-		singles + "topology: line\nnode: {gone: 2}":                                            "node.gone",
-		singles + "faults: [{kind: hold, groups: a, to: a}]":                                   "same single host",
-		"work: [chat]\ntopology: star\nnode: {kernel: 2}":                                      "use release 3",
-		"work: [chat]\ngroups: [{name: a, role: owner, site: EUR}]":                            "(did you mean EU?); the choices are NA, EU, SA, AP, JP, AU",
-		"work: [chat]\ngroups: [{name: a, role: owner, site: EU}]\nnetwork: {kind: lognormal}": "has no sites",
+		singles + "topology: lines":                                                                             "did you mean line?",
+		singles + "edges: [[a, bb]]":                                                                            `edges[0][1]: unknown group "bb"`,
+		singles + "edges: [[a, 9]]":                                                                             "there is no host 9",
+		singles + "edges: [a, b]":                                                                               "an edge is a pair",
+		singles + "edges: [[a, b], [c, d], [d, e]]":                                                             "no path leads from",
+		singles + "topology: line\nnode: {receipts: 2}":                                                         "too few for 2 receipts",
+		singles + "topology: line\nnode: {gone: 2}":                                                             "node.gone",
+		singles + "faults: [{kind: hold, groups: a, to: a}]":                                                    "same single host",
+		"work: [chat]\ntopology: star\nnode: {kernel: 2}":                                                       "use release 3",
+		"work: [chat]\ngroups: [{name: a, role: owner, site: EUR}]":                                             "(did you mean EU?); the choices are NA, EU, SA, AP, JP, AU",
+		"work: [chat]\ngroups: [{name: a, role: owner, site: EU}]\nnetwork: {kind: lognormal}":                  "has no sites",
 		"work: [chat]\ntopology: star\ngroups: [{name: x, count: 1, liar: withholder}, {name: a, role: owner}]": "through a Byzantine host",
 	} {
 		if _, err := prepareText(text, Settings{}); !strings.Contains(fmt.Sprint(err), want) {

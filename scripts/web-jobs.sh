@@ -25,7 +25,7 @@ pack() {
 
 GOOS=js GOARCH=wasm go build -tags tab,lean -trimpath -buildvcs=false -ldflags='-s -w' -o "$work/runner.wasm" ./sim/runner/tab
 pack "$work/runner.wasm" runner
-pack "$(go list -m -f '{{.Dir}}' github.com/klippa-app/go-pdfium)/webassembly/pdfium.wasm" pdfium
+pack "$(go list -m -f '{{.Dir}}' github.com/klippa-app/go-pdfium)/internal/pdfium_wasm/pdfium.wasm" pdfium
 pack "$modules/onnxruntime-web/dist/ort-wasm-simd-threaded.wasm" onnxruntime
 pack "$modules/onnxruntime-web/dist/ort-wasm-simd-threaded.asyncify.wasm" onnxruntime-webgpu
 publish internal/jobs/parsers/guest.wasm.gz markup.wasm.gz

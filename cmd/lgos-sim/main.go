@@ -133,6 +133,7 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	}
 	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return flagError{explainFlagError(cmd, err)} })
 	root.Flags().Bool("version", false, "print the version, commit and build settings") // cobra's own would take -v
+	root.SetHelpFunc(withPlainSwitches(root.HelpFunc()))
 	root.SetVersionTemplate("{{.Version}}")
 	root.AddCommand(newList(), newDescribe(), withVerbose(newRun()), withVerbose(newReplay()), newTrace(), newQuery(), newShow(),
 		guarded(newExplain(), explainOutputs), newTwice(), newDevices(), newModels(), newVersion(), newGPUWorker())

@@ -2,7 +2,7 @@
 # quality reports. The artifacts have the shrunk plans, and report.html, which lists the findings with their explanations.
 .lgos-sim:
   stage: test
-  image: golang:1.26
+  image: golang:1.27
   timeout: 30 minutes
   variables:
     CGO_ENABLED: "0"

@@ -57,6 +57,7 @@ func forgeBoxes(p *chainSigner, honestShare *op.Operation, to []op.Key, out *ste
 
 // envelopeOf returns an envelope that claims to hold the key of an epoch. It is empty if who is no valid public key.
 func envelopeOf(key [32]byte, space op.SpaceID, epoch op.Epoch, who op.Key, random *rand.ChaCha8) []byte {
+	//lint:ignore SA1019 it is the suite of the node's envelopes
 	const kem = hpke.KEM_X25519_HKDF_SHA256
 	point, err := new(edwards25519.Point).SetBytes(who[:])
 	if err != nil {

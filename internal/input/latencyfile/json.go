@@ -5,10 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/lifegraph-os/lgos-sim/internal/input/jsonerr"
 )
 
 // value is a value of JSON or GML. It keeps what decoding into a map would lose: lines, order and repeated keys.
@@ -50,7 +51,7 @@ func readJSON(b []byte) (*measurements, error) {
 	if err == nil && len(bytes.TrimSpace(b[p.InputOffset():])) > 0 {
 		err = errors.New("more text follows the end of the first value")
 	}
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+	if jsonerr.IsCutShort(err) {
 		err = errors.New("the file ends before its last bracket is closed")
 	}
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 )
 
 // toolchain is fixed, because another compiler gives other bytes, and so other digests.
-const toolchain = "go1.26.8"
+const toolchain = "go1.27.5"
 
 const suffix = ".wasm.gz"
 

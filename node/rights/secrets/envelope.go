@@ -20,6 +20,8 @@ import (
 // both. An envelope is addressed to the identity's own key, mapped to X25519 (RFC 7748 §4.1), so any identity that can
 // be granted a role can also receive a key. Thormarker shows that one key pair can serve both purposes ("On using the
 // same key pair for Ed25519 and an X25519 based KEM", 2021).
+//
+//lint:ignore SA1019 the suite is part of the stored format, and no other can be addressed to an Ed25519 key
 const kemID = hpke.KEM_X25519_HKDF_SHA256
 
 func suite() hpke.Suite { return hpke.NewSuite(kemID, hpke.KDF_HKDF_SHA256, hpke.AEAD_AES128GCM) }

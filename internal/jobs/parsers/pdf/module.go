@@ -9,7 +9,7 @@ import (
 // go-pdfium runs PDFium without fuel, and does not export the module. Taking only that variable lets the sandbox meter it,
 // and lets the linker drop all of go-pdfium's Go code.
 //
-//go:linkname module github.com/klippa-app/go-pdfium/webassembly.pdfiumWasm
+//go:linkname module github.com/klippa-app/go-pdfium/internal/pdfium_wasm.Module
 var module []byte
 
 // Module returns PDFium as WebAssembly.

@@ -109,7 +109,6 @@ func TestBreaks(t *testing.T) {
 		delete(files, "empty/empty.go")
 		check(t, files, "shape.New: removed", "package empty: removed", "shape.Limit: value changed from 3 to 4", "shape.Share: value changed from 0.1 to 0.2",
 			"shape.Commit: changed from string to []byte", "shape.Checker.Wants: added", "shape.Key: old is comparable, new is not",
-			"shape.Tick: no longer implements shape.Input", "(*shape.List[T0]).Add: changed from func(T0) to func(T0, int)",
-			"(*shape.List[shape.Key]).Add: changed from func(shape.Key) to func(shape.Key, int)")
+			"shape.Tick: no longer implements shape.Input", "(*shape.List[T0]).Add: changed from func(T0) to func(T0, int)")
 	})
 }

@@ -61,10 +61,10 @@ compress() {
   mv "$1.br.new" "$1.br"
 }
 
-# What every first visit downloads gets a higher level. The levels above 9 take a minute for the node, but seconds for the page.
+# What every first visit downloads gets a higher level. The highest would take minutes for the node.
 compress_if_changed() {
   local quality=11
-  [[ $1 != $out/node.wasm ]] || quality=9
+  [[ $1 != $out/node.wasm ]] || quality=10
   [[ $1 != $out/jobs/* ]] || quality=7
   [ -f "$1.gz" ] && [ -f "$1.br" ] || rm -f "$stamps/${1//\//-}"
   if_changed "${1//\//-}" "$quality $(cksum <"$1")" compress "$1" $quality

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 source scripts/checksum.sh
-version=0.2020.1241 sum=b90a4fff65aa31f5112279dc6eba564e2976319ffa92be02ff1f1107d7430557 folder=third_party/gun
+version=0.2020.1250 sum=9facd6f405daee14a61570c6a7c64a8a900c2a64d5366e07545af3749970945a folder=third_party/gun
 [ -f "$folder/gun.js" ] && has_checksum "$folder.tgz" $sum && exit
 for tool in node npm; do
   command -v "$tool" >/dev/null || { echo "gun: $tool is not installed; install it, then scripts/gun.sh" >&2; exit 3; }

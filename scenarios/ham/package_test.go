@@ -39,14 +39,14 @@ func script(t *testing.T, name string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// TestCertificate checks that the real package, like the replica, uses the writer's clock to decide whether a
-// certificate has expired.
+// TestCertificate checks that the real package, like the replica, refuses a write under a certificate that has
+// expired by its own clock, whichever time the write states.
 func TestCertificate(t *testing.T) {
 	out, err := script(t, "certificate.cjs").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := string(out), `[{"value":"by a guest"},{"complaint":"Certificate expired."}]`+"\n"; got != want {
+	if got, want := string(out), `[{"complaint":"Certificate expired."},{"complaint":"Certificate expired."}]`+"\n"; got != want {
 		t.Errorf("a day after it expired, writes by a time before and after that come to %s, want %s", got, want)
 	}
 }

@@ -17,7 +17,7 @@ type Write struct {
 	State float64 // milliseconds since 1970
 }
 
-// Register is one key under GUN's rule, as implemented in gun 0.2020.1241 (ham in src/root.js).
+// Register is one key under GUN's rule, as implemented in gun 0.2020.1250 (ham in src/root.js).
 type Register struct {
 	Known Write // Value is nil until the first write
 }

@@ -106,10 +106,11 @@ func (r *replica) apply(now step.Now, b []byte, request uint64, out *step.Effect
 	if err != nil {
 		return
 	}
-	if end, ok := r.expiries[m.By]; ok && m.State > end { // like sea/index.js, check expiry against the write's state
+	state := r.clock.State(now.Wall)
+	if end, ok := r.expiries[m.By]; ok && max(m.State, state) > end { // like sea/index.js, by the write's state and this host's
 		return
 	}
-	kept, wait := r.register.Put(m.Write, r.clock.State(now.Wall))
+	kept, wait := r.register.Put(m.Write, state)
 	if wait > 0 {
 		out.SetTimer(firstParkedTimer+step.TimerID(len(r.parked)), time.Duration(wait*float64(time.Millisecond))+1)
 		r.parked = append(r.parked, b)

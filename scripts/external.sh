@@ -10,7 +10,7 @@ modules=$(scripts/web.sh install)
 temp=$(mktemp -d)
 trap 'rm -rf "$temp"' EXIT
 
-bundle() { "$modules/.bin/esbuild" --bundle --format=cjs --target=node18 --log-level=error --out-extension:.js=.cjs --outdir="$temp" "$@"; }
+bundle() { "$modules/.bin/esbuild" --bundle --format=cjs --target=node26 --log-level=error --out-extension:.js=.cjs --outdir="$temp" "$@"; }
 bundle --platform=node adapter=$source/adapter/main.ts
 bundle --platform=browser --alias:gun=./third_party/gun $source/gun.ts $source/gun-sea.ts $source/yjs.ts
 

@@ -150,13 +150,13 @@ fetch_package() {
 }
 
 # Chromium, and a pinned playwright-core and axe-core, for the browser tests.
-playwright=1.56.1 axe=4.14.1
+playwright=1.66.1 axe=4.14.2
 setup_browser() {
   local sum folder
   setup_chromium
-  sum=fa648e5442796d4160c68dcfc3914ed5224f147852264993e6376e29f0228238 folder=third_party/playwright-core
+  sum=278b23535e0c0047aba3e773dc6733320afcc029d045664ee56b6e0d272ec743 folder=third_party/playwright-core
   fetch_package $playwright
-  sum=e6b0ce02b84d892e2e33e403485e7f3d6c29e2be6df65daf44d89ba564139745 folder=third_party/axe-core
+  sum=e371a5d1ea99627ab4c1a55c4bcea983e309887f5e86d91472c28a56c84f4d5c folder=third_party/axe-core
   fetch_package $axe
 }
 

@@ -152,7 +152,7 @@ func launch(t *testing.T, name string, args ...string) (io.Writer, io.ReadCloser
 			t.Fatalf("run scripts/gun.sh, which fetches the package: %v", err)
 		}
 	}
-	cmd := exec.CommandContext(t.Context(), "node", append([]string{"--experimental-websocket", "--no-warnings", script, library}, args...)...)
+	cmd := exec.CommandContext(t.Context(), "node", append([]string{"--no-warnings", script, library}, args...)...)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	check(t, err)

@@ -3,20 +3,20 @@ package doctest
 import (
 	"bytes"
 	"encoding/json"
+	"strings"
 	"testing"
 )
 
-// TestNodeVersionIsStated compares the manual with the pinned ESLint, the most demanding of the tools that run in Node.js.
+// TestNodeVersionIsStated compares the manual with the version of Node.js that the page's package requires.
 func TestNodeVersionIsStated(t *testing.T) {
-	var lock struct {
-		Packages map[string]struct{ Engines struct{ Node string } }
-	}
-	err := json.Unmarshal(readFromCheckout(t, "node/browser/package-lock.json"), &lock)
+	var manifest struct{ Engines struct{ Node string } }
+	err := json.Unmarshal(readFromCheckout(t, "node/browser/package.json"), &manifest)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := "`" + lock.Packages["node_modules/eslint"].Engines.Node + "`"
-	if want == "``" || !bytes.Contains(readFromCheckout(t, "docs/guide/install.md"), []byte(want)) {
-		t.Errorf("docs/guide/install.md does not state the versions of Node.js that ESLint needs: %s", want)
+	least, ok := strings.CutPrefix(manifest.Engines.Node, ">=")
+	want := "Node.js must be version " + least + " or later"
+	if !ok || !bytes.Contains(readFromCheckout(t, "docs/guide/install.md"), []byte(want)) {
+		t.Errorf("package.json requires Node.js %q, but docs/guide/install.md does not say %q", manifest.Engines.Node, want)
 	}
 }

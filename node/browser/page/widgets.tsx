@@ -6,6 +6,9 @@ import { routeTo, useSpace } from "./state.ts";
 
 export const count = (n: number, noun: string): string => `${n.toLocaleString("en")} ${noun}${n === 1 ? "" : "s"}`;
 
+/** A length for a style. Preact adds no unit to a number. */
+export const px = (length: number): string => `${length}px`;
+
 export const size = (bytes: number): string => (bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`);
 
 /** Returns the handler of a form that the page submits itself. */

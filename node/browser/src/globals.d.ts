@@ -12,6 +12,9 @@ declare const LGOS_PAGE: string;
 /** The Go runtime's wasm_exec.js, which defines the class Go. */
 declare module "go-wasm-exec";
 
+/** Style sheets, which the bundler collects. */
+declare module "*.css";
+
 declare class Go {
   importObject: WebAssembly.Imports;
   run(instance: WebAssembly.Instance): Promise<void>;

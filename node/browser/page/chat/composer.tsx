@@ -83,7 +83,7 @@ export function Composer({ channel, thread, placeholder, onSend }: Props) {
   const showFiles = () => unsentFiles.update((all) => [...all]);
 
   // A message that is sent at once must wait for the files that were chosen before it.
-  const adding = useRef<Promise<void>>();
+  const adding = useRef<Promise<void> | undefined>(undefined);
   const addFiles = async (chosen: File[]) => {
     const { attachment } = await readFileLimits(client);
     for (const file of chosen) {

@@ -25,7 +25,7 @@ export interface History {
 export function useHistory(latest: Page, thread: Uint8Array | undefined, target: string | undefined): History {
   const [anchor, setAnchor] = useState<Uint8Array>();
   const reply = useRead<MessageView>("view_message", anchor && { message: anchor, thread, before: side, after: side });
-  const earlier = useRef<Page>();
+  const earlier = useRef<Page | undefined>(undefined);
   if (!anchor) earlier.current = undefined;
   else if (reply?.found) earlier.current = reply;
   const page = earlier.current ?? latest;
@@ -51,7 +51,7 @@ export function useHistory(latest: Page, thread: Uint8Array | undefined, target:
 const readDelayMs = 1500;
 
 /** Marks a channel or a thread as read up to a message, while the user can see its log. */
-export function useMarkRead(log: RefObject<HTMLElement>, channel: Uint8Array, thread: Uint8Array | undefined, through: Uint8Array | undefined) {
+export function useMarkRead(log: RefObject<HTMLElement | null>, channel: Uint8Array, thread: Uint8Array | undefined, through: Uint8Array | undefined) {
   const { client } = useSpace();
   const latest = useRef(through);
   latest.current = through;

@@ -113,8 +113,8 @@ function moveFocus(event: KeyboardEvent) {
 function useScrolling(page: Page, target: string | undefined) {
   const box = useRef<HTMLDivElement>(null);
   const follows = useRef(true);
-  const kept = useRef<{ row: HTMLElement; top: number; page: Page }>();
-  const reached = useRef<string>();
+  const kept = useRef<{ row: HTMLElement; top: number; page: Page } | undefined>(undefined);
+  const reached = useRef<string | undefined>(undefined);
   const scrollToEnd = () => follows.current && box.current?.scrollTo({ top: box.current.scrollHeight });
 
   useLayoutEffect(() => {

@@ -4,7 +4,7 @@ import type { Transaction } from "@tiptap/pm/state";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { useSpace, useView } from "../state.ts";
-import { Avatar } from "../widgets.tsx";
+import { Avatar, px } from "../widgets.tsx";
 import { type Anchor, anchorAt, find, positionOf } from "./anchors.ts";
 import { leavesOf } from "./track.ts";
 import type { SharedCaret } from "./views.ts";
@@ -94,7 +94,7 @@ interface Remote {
 
 interface Drawn {
   user: Uint8Array;
-  style: { left: number; top: number; height: number };
+  style: { left: string; top: string; height: string };
   /** Whether the name must extend to the left. */
   flipped: boolean;
 }
@@ -123,7 +123,8 @@ function draw({ state, view }: Editor, remotes: Remote[], layer: HTMLElement): D
       selections[hueOf(remote.user)].push(range);
     }
     const { left, top, bottom } = view.coordsAtPos(head);
-    return { user: remote.user, style: { left: left - origin.left, top: top - origin.top, height: bottom - top }, flipped: left + labelWidth > origin.right };
+    const style = { left: px(left - origin.left), top: px(top - origin.top), height: px(bottom - top) };
+    return { user: remote.user, style, flipped: left + labelWidth > origin.right };
   });
   if ("highlights" in CSS) selections.forEach((ranges, hue) => CSS.highlights.set(`selection-${hue}`, new Highlight(...ranges)));
   return drawn;

@@ -25,13 +25,13 @@ export function Board({ columns }: { columns: Column[] }) {
   const { goal } = useScope();
   const { canWrite } = useSpace();
   const write = useWrite();
-  const dragged = useRef<{ card: Card; from: Stage }>();
+  const dragged = useRef<{ card: Card; from: Stage } | undefined>(undefined);
   const [target, setTarget] = useState<Stage>();
   const [announcement, setAnnouncement] = useState("");
 
   // A card that changes its column is a new element, which must get the focus again.
   const board = useRef<HTMLDivElement>(null);
-  const followed = useRef<string>();
+  const followed = useRef<string | undefined>(undefined);
   useLayoutEffect(() => {
     if (document.activeElement === document.body) board.current?.querySelector<HTMLElement>(`[data-element="${followed.current}"]`)?.focus();
   }, [columns]);

@@ -1,11 +1,11 @@
 // The dependency map: tasks as buttons, over arrows in SVG.
-import type { JSX } from "preact";
+import type { CSSProperties } from "preact";
 import { useMemo, useRef, useState } from "preact/hooks";
 import { hex } from "../bytes.ts";
 import { useFollowed } from "../read.ts";
 import { options } from "../records/fields.tsx";
 import { Group } from "../records/parts.tsx";
-import { count, Empty } from "../widgets.tsx";
+import { count, Empty, px } from "../widgets.tsx";
 import { formatEnd } from "./days.ts";
 import { type Arrow, boxHeight, boxWidth, type Layout, layOut, neighbour } from "./layout.ts";
 import { limit, statusNames, useScope } from "./plan.ts";
@@ -58,7 +58,7 @@ function Diagram({ nodes, edges, timeline }: { nodes: MapNode[]; edges: MapEdge[
     event.preventDefault();
     area.current?.querySelector<HTMLElement>(`[data-element="${next}"]`)?.focus();
   };
-  const box = (id: string, position?: JSX.CSSProperties) => {
+  const box = (id: string, position?: CSSProperties) => {
     const node = byID.get(id);
     if (!node) return null;
     const after = arrows.filter(({ to }) => to === id).map(({ from }) => byID.get(from)?.title);
@@ -69,7 +69,7 @@ function Diagram({ nodes, edges, timeline }: { nodes: MapNode[]; edges: MapEdge[
         key={id}
         type="button"
         class={classes.filter(Boolean).join(" ")}
-        style={{ width: boxWidth, height: boxHeight, ...position }}
+        style={{ width: px(boxWidth), height: px(boxHeight), ...position }}
         data-element={id}
         title={node.title}
         aria-description={after.length > 0 ? `Comes after ${after.join(", ")}` : undefined}
@@ -96,9 +96,9 @@ function Diagram({ nodes, edges, timeline }: { nodes: MapNode[]; edges: MapEdge[
         {!layout && <p class="notice">These are too many dependencies to draw. Open a single goal, or follow them with the arrow keys.</p>}
         {suspended > 0 && <p class="notice">{`${count(suspended, "dashed arrow")} would close a circle, and ${suspended === 1 ? "has" : "have"} no effect. Open a task to remove one.`}</p>}
         {layout && placed.length > 0 && (
-          <div class="map-canvas" style={{ width: layout.width, height: layout.height, zoom }}>
+          <div class="map-canvas" style={{ width: px(layout.width), height: px(layout.height), zoom }}>
             <Arrows layout={layout} arrows={arrows} focused={focused} />
-            {placed.map(([id, { x, y }]) => box(id, { left: x - boxWidth / 2, top: y - boxHeight / 2 }))}
+            {placed.map(([id, { x, y }]) => box(id, { left: px(x - boxWidth / 2), top: px(y - boxHeight / 2) }))}
           </div>
         )}
         {loose.length > 0 && (

@@ -28,7 +28,7 @@ export function GoalPane(props: { plan: Plan; goal?: Goal; opened?: string; setO
 
   // When the details close, the focus returns to their element, which may have moved meanwhile.
   const main = useRef<HTMLDivElement>(null);
-  const closed = useRef<string>();
+  const closed = useRef<string | undefined>(undefined);
   useLayoutEffect(() => {
     if (!opened && closed.current && document.activeElement === document.body) {
       const origin = main.current?.querySelector<HTMLElement>(`[data-element="${closed.current}"]`);

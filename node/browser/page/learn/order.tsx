@@ -36,7 +36,7 @@ export function PartTools({ kind, part, title, siblings }: { kind: Kind; part: U
   const index = siblings.findIndex((sibling) => hex(sibling) === hex(part));
 
   // An element that moves in the page loses the focus.
-  const pressed = useRef<HTMLElement>();
+  const pressed = useRef<HTMLElement | undefined>(undefined);
   useLayoutEffect(() => {
     if (document.activeElement === document.body) pressed.current?.focus();
   }, [index]);

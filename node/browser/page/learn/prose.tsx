@@ -19,7 +19,7 @@ function safe(node: JSONContent): JSONContent {
 export function Prose({ document, content }: { document: Uint8Array; content: JSONContent[] }) {
   const { client } = useSpace();
   const place = useRef<HTMLDivElement>(null);
-  const reader = useRef<Editor>();
+  const reader = useRef<Editor | undefined>(undefined);
   useLayoutEffect(() => {
     const editorProps = { attributes: { role: "document", class: "prose lesson-prose" } };
     const editor = new Editor({ element: place.current, editable: false, injectCSS: false, extensions: extensions(), editorProps });

@@ -9,7 +9,7 @@ import "./mentions.css";
 import { type Completion, completionOf } from "./names.ts";
 
 type Props = Omit<JSX.IntrinsicElements["textarea"], "onInput" | "onKeyDown"> & {
-  field: RefObject<HTMLTextAreaElement>;
+  field: RefObject<HTMLTextAreaElement | null>;
   setText: (text: string) => void;
   /** Gets the keys that the list of names does not take. */
   onKeyDown: (event: KeyboardEvent) => void;

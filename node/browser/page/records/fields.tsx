@@ -90,7 +90,7 @@ export function NumberField(props: FieldProps<number> & { min?: number; max: num
 /** `shown` is what the user has picked, until the view has that or the node denies it. */
 function useChoice<T>({ value, save }: FieldProps<T>) {
   const [picked, setPicked] = useState<T>();
-  const unsaved = useRef<T>();
+  const unsaved = useRef<T | undefined>(undefined);
   useEffect(() => setPicked(unsaved.current), [value]);
   const pick = (choice: T) => {
     unsaved.current = choice;

@@ -71,7 +71,7 @@ export function eventGlobals(step: Step, timers: Timers, clone: Clone) {
   return {
     EventTarget,
     Event: stamping(Event),
-    CustomEvent: typeof CustomEvent === "undefined" ? undefined : stamping(CustomEvent), // Node.js 18 lacks it
+    CustomEvent: stamping(CustomEvent),
     MessageEvent: stamping(MessageEvent),
     DOMException,
     AbortController,

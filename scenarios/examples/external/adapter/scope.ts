@@ -19,8 +19,8 @@ export interface Scope {
 
 /** Creates a global scope like a worker's, in which time and randomness come from the simulator. */
 export function createScope(host: number, step: Step, timers: Timers, random: Random): Scope {
-  // From Node.js 20.18 on, a context can have an ordinary global object, which is much faster.
-  const context = vm.createContext((vm as Partial<typeof vm>).constants?.DONT_CONTEXTIFY);
+  // A context with an ordinary global object is much faster.
+  const context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
   const scope = vm.runInContext("globalThis", context) as Globals;
   const adopt = joinRealm(scope);
   const clone: typeof structuredClone = (value, options) => adopt(structuredClone(value, options));

@@ -210,15 +210,17 @@ func (c *Checker) mayReadCopy(d disclosure) bool {
 }
 
 // wasQuotedTo reports whether the agent of a user who may read a canary has repeated it in a write that the reader may read,
-// as a summary does after a newcomer has joined. Agents may not quote out of a closed room, and under charter version 3 a
-// newcomer reads no such quotation either. Neither rule covers what is for the user alone, which its newer devices read too.
+// as a summary does after a newcomer has joined the space or the room. Agents may not quote out of a closed room, and under charter
+// version 3 a newcomer reads no such quotation either.
+// Neither rule covers what is for the user alone, which its newer devices read too.
 func (c *Checker) wasQuotedTo(d disclosure, source *model.Operation) bool {
 	quoted := false
 	for _, o := range c.History.SpaceByID[d.request.Space].Ops {
 		if !o.Honest || !model.OfAgent(o.Request) || o.Sealed == nil {
 			continue
 		}
-		mayPublish := d.write == nil && (o.BeforeUpgrade() || c.lasting(o))
+		staysInRoom := source.Private() && o.Sealed.Epoch.Scope == source.Sealed.Epoch.Scope
+		mayPublish := (d.write == nil || staysInRoom) && (o.BeforeUpgrade() || c.lasting(o))
 		mayQuote := mayPublish || o.IsPersonalTo(d.reader, c.disclosed[d].at)
 		if mayQuote && c.History.MayRead(o.Signer, source) && c.History.MayRead(d.reader, o) {
 			c.scanner.Search(o.RawBody, func(s *secret, _ string) { quoted = quoted || s == d.secret })

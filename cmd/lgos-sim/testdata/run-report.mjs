@@ -11,7 +11,7 @@ async function assertOnFirstScreen(locator) {
 
 try {
   await withPage(`${folder}/pass/report.html`, async page => {
-    assert.match(await page.locator('.timeline figcaption').innerText(), /the last fault.*None was overdue/);
+    assert.match(await page.locator('.timeline figcaption').first().innerText(), /the last fault.*None was overdue/);
     await assertOnFirstScreen(page.getByRole('img', {name: /^Faults/}));
     await assertAccessible(page, 'run-pass');
     await page.evaluate(() => document.querySelectorAll('details').forEach(d => { d.open = true; }));

@@ -254,7 +254,7 @@ async function agents(ann, bob) {
   await press(assistant, 'Suggest links');
   await bob.role('note', 'Suggested links').waitFor();
   await press(assistant, 'Make a course');
-  await ann.page.waitForURL(/#\/learn\/[0-9a-f]{66}$/);
+  await ann.page.waitForURL(/#\/[0-9a-f]{64}\/learn\/[0-9a-f]{66}$/);
   await bob.role('img', 'Also here: Ann').waitFor({state: 'detached'});
 }
 

@@ -14,7 +14,7 @@ import {watchTransports} from './traffic.mjs';
 export {directlyConnected, setOffline, traffic} from './traffic.mjs';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
-const {chromium, _bidiFirefox: firefox} = createRequire(import.meta.url)(root + 'third_party/playwright-core/index.js');
+const {chromium, firefox} = createRequire(import.meta.url)(root + 'third_party/playwright-core/index.js');
 
 /** The folder with the command and the page: the checkout's, or that of an unpacked archive. */
 export const home = process.env.LGOS_HOME ?? root + 'bin';
@@ -136,7 +136,7 @@ export class Profile {
     const options = {executablePath, viewport: {width: 1024, height: 640}, timeout: deadline};
     profile.context = browser === 'chromium'
       ? await chromium.launchPersistentContext(resolve('profiles', name), {...options, args: [...usual, ...args], chromiumSandbox: false, reducedMotion: 'reduce'})
-      : await (await firefox.launch(options)).newContext(options); // the pinned playwright-core cannot open a lasting profile of Firefox
+      : await (await firefox.launch({...options, channel: 'moz-firefox'})).newContext(options); // the pinned playwright-core cannot open a lasting profile of Firefox
     profiles.add(profile);
     profile.context.setDefaultTimeout(deadline);
     profile.context.on('weberror', e => unreachable.test(e.error().stack) || profile.problems.push(`${name}: ${e.error().stack}`));

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
-	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -43,10 +42,13 @@ func (n *Node) flushPings() {
 	})
 }
 
-// onPingAnswer takes the answer to a ping. Two hosts that have dialled each other have two links, and it may come on the other.
-func (n *Node) onPingAnswer(peer step.Addr, key flow.Key) {
+// onPong takes the answer to a ping. Two hosts that have dialled each other have two links, and it may come on the other.
+func (n *Node) onPong(peer step.Addr, pong content.Pong) {
 	for _, l := range n.overlay.Links() {
-		if l.Peer == peer && l.Upload().Answer(key, n.now.Mono) {
+		if l.Peer != peer {
+			continue
+		}
+		if l.Upload().Answer(pong.Key, n.now.Mono) || !pong.IsEarly && l.Download().Answer(pong.Key, n.now.Mono) {
 			n.content.Drained()
 			return
 		}

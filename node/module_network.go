@@ -105,8 +105,8 @@ func (n *Node) onDirect(l *overlay.Link, f *wire.Direct) {
 		return
 	}
 	if topic == content.Topic {
-		if key, ok := content.PingAnswer(f.Body); ok {
-			n.onPingAnswer(l.Peer, key)
+		if pong, ok := content.DecodePong(f.Body); ok {
+			n.onPong(l.Peer, pong)
 		} else {
 			n.content.OnFrame(l.Peer, l.Download(), log, f.Body)
 		}

@@ -65,22 +65,19 @@ func (s *Store) want(d *download, x *source, number int) (request flow.Request, 
 
 // blockSize returns about how many bytes a block has.
 func (it *item) blockSize(number int) int {
-	switch number {
-	case pingBlock:
-		return 0
-	case 0:
+	if number == 0 {
 		return min(chunksIn(it.Claim.size())*len(digest{}), listPart)
 	}
 	return min(it.Claim.size()-(number-1)*ChunkSize, ChunkSize)
 }
 
-// oldestRequest returns the key of the oldest request on a path for the ping, block 0 or a chunk of an item, which may be nil.
+// oldestRequest returns the key of the oldest request on a path for block 0 or a chunk of an item, which may be nil.
 //
 // A store that lacks a block does not say which, so its answer proves only that this request has passed. If it counted for a later
 // one, the requests between the two would seem lost, and their answers would count for their repeats. The path is searched, and not
 // the download, since that forgets requests that are still answered.
 func (it *item) oldestRequest(path *flow.Path, id op.ID) flow.Key {
-	oldest := path.Older(requestKey(id, 0), requestKey(id, pingBlock))
+	oldest := requestKey(id, 0)
 	if it == nil {
 		return oldest
 	}
@@ -257,27 +254,29 @@ func (s *Store) awaitRoom(d *download, x *source) {
 	}
 }
 
-// probeIfSilent pings a silent store, and reports whether it is silent. If it has dropped requests, the answer counts for the
-// first of them, and the probe that follows settles the others; see onLacking.
+// probeIfSilent pings a silent store, and reports whether it is silent. If it has dropped requests, the answer settles them.
 func (s *Store) probeIfSilent(d *download, x *source) bool {
 	now, path := s.Host.Now(), s.pathOf(x)
 	if x.relayed() || path == nil || !path.IsSilent(chunkTimeout, now) {
 		return false
 	}
 	if now >= x.probeAt {
-		s.probeSource(d, x, pingBlock)
+		x.noteProbe(s.ping(d, x))
 		d.demote(x, now)
 	}
 	return true
 }
 
-// probeSource asks a store for block 0 or pingBlock. While its connection may carry the last such request, the pause before
-// the next doubles.
-func (s *Store) probeSource(d *download, x *source, number int) {
-	if number == 0 && s.Host.Downlink().HasCall() { // the call's window needs a round trip that no block has delayed
-		s.want(d, x, pingBlock)
+// probeSource asks a store for block 0.
+func (s *Store) probeSource(d *download, x *source) {
+	if s.Host.Downlink().HasCall() { // the call's window needs a round trip that no block has delayed
+		s.ping(d, x)
 	}
-	request, sent := s.want(d, x, number)
+	x.noteProbe(s.want(d, x, 0))
+}
+
+// noteProbe takes a ping or a request for block 0. While the connection may carry the last of those, the pause before the next doubles.
+func (x *source) noteProbe(request flow.Request, sent bool) {
 	if !sent {
 		return
 	}

@@ -72,7 +72,7 @@ func (s *Store) askNeighbours(d *download) {
 	for _, peer := range s.Host.ContentNeighbours(d.item.log) {
 		x := d.add(Holder{Addr: peer})
 		if x != nil && !x.has && !x.banned && now >= x.probeAt {
-			s.probeSource(d, x, 0)
+			s.probeSource(d, x)
 		}
 	}
 }

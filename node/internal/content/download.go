@@ -201,7 +201,7 @@ func (s *Store) probe(d *download, idle time.Duration) {
 		}
 		left--
 		if now >= x.probeAt {
-			s.probeSource(d, x, 0)
+			s.probeSource(d, x)
 		}
 	}
 	if idle >= chunkTimeout && now >= d.seekAt && len(d.fetches) > 0 && !d.isAwaited() {
@@ -277,9 +277,6 @@ func (s *Store) onLacking(d *download, h Holder) {
 	x := d.find(h)
 	if x == nil {
 		return
-	}
-	if x.has && x.probe.IsCarried() { // it may have dropped a request and answered the ping; block 0 would show that
-		x.probeAt = s.Host.Now()
 	}
 	x.has = false
 	s.advance(d)

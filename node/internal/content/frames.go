@@ -83,9 +83,8 @@ func (s *Store) OnFrame(peer step.Addr, path *flow.Path, log *journal.Log, body 
 			}
 		}
 	case lacking:
-		key := it.oldestRequest(path, id)
-		path.Answer(key, s.Host.Now())
-		if key != requestKey(id, pingBlock) && it != nil && it.download != nil {
+		path.Answer(it.oldestRequest(path, id), s.Host.Now())
+		if it != nil && it.download != nil {
 			s.onLacking(it.download, Holder{Addr: peer})
 		}
 	case seeking:

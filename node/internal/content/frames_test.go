@@ -44,7 +44,7 @@ func TestPingBehindAQueuedChunkGetsASignOfLife(t *testing.T) {
 	}
 }
 
-// A store that lacks a chunk says so in the frame that also answers a ping. Each such frame proves only that one more request has
+// A store that lacks a chunk does not say which. Each such frame proves only that one more request has
 // passed, even if the download no longer awaits that one.
 func TestLackingAnswersTheOldestRequest(t *testing.T) {
 	const holder = step.Addr(1)
@@ -52,7 +52,7 @@ func TestLackingAnswersTheOldestRequest(t *testing.T) {
 	s.open(nil, id).chunks = make([][]byte, 2)
 	path := flow.NewPath(&flow.Access{}, holder)
 	var requests []flow.Request
-	for _, number := range []int{2, 0, 1, pingBlock, 1, pingBlock} {
+	for _, number := range []int{2, 0, 1, 1, 0} {
 		requests = append(requests, path.Send(requestKey(id, number), 0, 0))
 	}
 	for answered := range requests {
@@ -62,24 +62,5 @@ func TestLackingAnswersTheOldestRequest(t *testing.T) {
 				t.Fatalf("after %d answers, IsCarried of request %d is %t, want %t", answered+1, i+1, got, want)
 			}
 		}
-	}
-}
-
-// If a store has dropped a request, the answer to the ping behind it reads as if it lacked the content. The download must not wait
-// to find out.
-func TestLackingBeforeAPingMakesAProbeDue(t *testing.T) {
-	const holder = step.Addr(1)
-	host, id := &busyHost{}, op.ID{1}
-	s := New(Config{Host: host})
-	it := s.open(nil, id)
-	it.chunks = make([][]byte, 1)
-	path := flow.NewPath(&flow.Access{}, holder)
-	path.Send(requestKey(id, 1), ChunkSize, 0)
-	x := s.downloadOf(it).add(Holder{Addr: holder})
-	x.has = true
-	x.probe, x.probeAt = path.Send(requestKey(id, pingBlock), 0, 0), chunkTimeout
-	s.OnFrame(holder, path, nil, frame(lacking, id))
-	if x.has || x.probeAt > host.Now() {
-		t.Errorf("the source has the content: %t, and is probed at %v; want false, and by %v", x.has, x.probeAt, host.Now())
 	}
 }

@@ -150,11 +150,12 @@ fetch_package() {
 }
 
 # Chromium, and a pinned playwright-core and axe-core, for the browser tests.
-playwright=1.66.1 axe=4.14.2
+# From 1.65 on, playwright-core sends a command that Debian's Firefox ESR 153 does not know.
+playwright=1.64.1 axe=4.14.2
 setup_browser() {
   local sum folder
   setup_chromium
-  sum=278b23535e0c0047aba3e773dc6733320afcc029d045664ee56b6e0d272ec743 folder=third_party/playwright-core
+  sum=3af03703c967c95037454f2283f709d53ce804a4776d4219d319f5bbcc2a0185 folder=third_party/playwright-core
   fetch_package $playwright
   sum=e371a5d1ea99627ab4c1a55c4bcea983e309887f5e86d91472c28a56c84f4d5c folder=third_party/axe-core
   fetch_package $axe

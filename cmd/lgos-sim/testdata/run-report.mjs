@@ -12,7 +12,7 @@ async function assertOnFirstScreen(locator) {
 try {
   await withPage(`${folder}/pass/report.html`, async page => {
     assert.match(await page.locator('.timeline figcaption').first().innerText(), /the last fault.*None was overdue/);
-    await assertOnFirstScreen(page.getByRole('img', {name: /^Faults/}));
+    await assertOnFirstScreen(page.getByRole('img', {name: /^Faults/}).first());
     await assertAccessible(page, 'run-pass');
     await page.evaluate(() => document.querySelectorAll('details').forEach(d => { d.open = true; }));
     const clipped = await page.locator('.scroll').evaluateAll(all => all.filter(e => e.scrollWidth > e.clientWidth).map(e => e.ariaLabel));

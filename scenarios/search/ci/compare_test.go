@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -48,7 +49,8 @@ func TestChanges(t *testing.T) {
 			t.Errorf("%q is not told:\n%s", want, f.Text())
 		}
 	}
-	if a := r.Annotations(); len(a) != 1 || a[0].Level != "warning" || !strings.Contains(a[0].Title, "behaves differently than in 0123456") {
+	a := slices.DeleteFunc(r.Annotations(), func(x Annotation) bool { return x.Level == "notice" }) // those are about the job
+	if len(a) != 1 || a[0].Level != "warning" || !strings.Contains(a[0].Title, "behaves differently than in 0123456") {
 		t.Errorf("%+v", a)
 	}
 	junit, err := os.ReadFile(filepath.Join(o.Out, JUnitName))

@@ -135,7 +135,7 @@ func TestCorrectChangeNeedsOneWaiver(t *testing.T) {
 		}
 		return string(out)
 	}
-	const sweep = "sweep --runs 15 --jobs 1 --repeat 0 --explain 0"
+	const sweep = "sweep --runs 105 --jobs 1 --repeat 0 --explain 0" // 15 of them are broad
 	scenario := strings.Join(m.line(1), " ")
 
 	build("")

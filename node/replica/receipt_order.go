@@ -28,7 +28,7 @@ func (r *Replica) sendFirstCopies(links []*overlay.Link, now time.Duration, out 
 			continue
 		}
 		i := slices.IndexFunc(links, func(l *overlay.Link) bool { return l.Serves(p.space) })
-		if i < 0 || r.isUnderWay(p, links[i], now) {
+		if i < 0 || r.isUnderWay(p, links[i], now) || r.awaitsOldPeer(p, links[i], now) {
 			continue
 		}
 		if !links[i].Roomy() || !r.hasRoom(p, links[i], now) {
@@ -42,6 +42,12 @@ func (r *Replica) sendFirstCopies(links []*overlay.Link, now time.Duration, out 
 		r.send(p, now, out)
 	}
 	return true
+}
+
+// awaitsOldPeer reports whether a write has just been sent over a link to a release before 5. Such a link keeps no record of its
+// requests, so each return of its credit would send the write again.
+func (r *Replica) awaitsOldPeer(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
+	return !isMeasured(l) && slices.Contains(p.askedPeers, l.Peer) && now < p.askedAt+r.cfg.Retry
 }
 
 // spaceRetry is what retryInOrder has found among a space's older writes.

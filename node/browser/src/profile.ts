@@ -137,7 +137,7 @@ export class Profile {
 }
 
 /** A transaction cannot wait for Web Crypto, so changes that need it take a lock. */
-const exclusively = <T>(action: () => Promise<T>): Promise<T> => navigator.locks.request(name, action) as Promise<T>;
+const exclusively = <T>(action: () => Promise<T>): Promise<T> => navigator.locks.request(name, action);
 
 /** Creates the keys, or takes over those of version 1 with its space. */
 async function initialize(entries: EntryStore): Promise<CryptoKey> {

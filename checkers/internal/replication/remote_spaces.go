@@ -125,6 +125,8 @@ func (a *Availability) checkAccepted(x *attempt, isQuery bool, spaces []decode.K
 		p.Skip("sealed space")
 	case denied && !isQuery && (x.DenialCode == step.DenyInvalid || x.DenialCode == step.DenyNotFound || x.DenialCode == ""):
 		p.Skip("the view may be invalid, or its element absent")
+	case denied && !a.History.Truth.Works(x.Host, truth.KnownFormat, x.At, x.RepliedAt):
+		p.Skip("a later release has written the disk")
 	default:
 		p.Check()
 		if denied {

@@ -86,6 +86,7 @@ type thisBoot struct {
 
 	attempts   map[uint64]*attempt
 	relations  map[spaceIdentity]*relation
+	unheard    map[sim.HostID]bool // workers that it may have replaced for their silence, and has had no packet from since
 	convicted  map[spaceIdentity]*conviction
 	waiting    map[taskClass]*[10]int // acknowledged tasks without an attempt, by priority
 	watched    map[uint64]*task       // by request
@@ -135,7 +136,11 @@ func (v *privateTasks) observeLink(e *sim.Event, ended []*model.Conn) {
 	}
 	switch e.Kind {
 	case sim.OnPacket:
-		if in := e.Input.(*step.Packet); decode.IsTaskFrame(in.Bytes) {
+		in := e.Input.(*step.Packet)
+		if h := &v.hosts[e.Host]; len(h.unheard) > 0 {
+			delete(h.unheard, v.History.Conns.Peer(e.Host, in.Conn))
+		}
+		if decode.IsTaskFrame(in.Bytes) {
 			v.onFrame(e, in.Conn, in.Bytes)
 		}
 	case sim.OnSend:

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -18,7 +19,7 @@ import (
 //
 // The hypotheses are:
 //   - A result is audited with the probability that its task states. Under adaptive replication only the lower bound is tested.
-//   - No identity wins a draw with a probability above 1/n, where n honest identities were certainly eligible.
+//   - No identity wins a draw with a probability above 1/n, where n honest identities were certainly eligible and not taken for absent.
 //   - If a share f of the eligible identities is Byzantine, a task's first result is wrong with a probability of at most collusion(m,
 //     f) for a quorum of m. Bisection counts as m = 2. Under the other strategies an unaudited result is wrong with a probability of
 //     at most f.
@@ -188,7 +189,8 @@ func (v *privateTasks) testDraw(h *taskHost, t *task, winner decode.Key, now tim
 		v.p.fairLottery.Skip(skipSampled)
 		return
 	}
-	r, eligible := v.rosterOf(t.space), len(v.pool(h, t, now, now))
+	isPresent := func(c *candidate) bool { return !h.mayBeChosenLast(t.space.ID, c, now) }
+	r, eligible := v.rosterOf(t.space), container.CountFunc(v.pool(h, t, now, now), isPresent)
 	t.badShare = max(t.badShare, float64(r.byzantine)/float64(max(r.byzantine+eligible, 1)))
 	if eligible < 2 {
 		// Only this draw is left out. The winner may have been the only choice, so its chance has no bound below 1. Counting

@@ -162,6 +162,15 @@ func (v *privateTasks) pool(h *taskHost, t *task, since, now time.Duration) (poo
 	return pool
 }
 
+// mayBeChosenLast reports whether the requester may take a worker for absent. It then draws that worker only if no other is eligible.
+func (h *taskHost) mayBeChosenLast(space decode.Key, c *candidate, now time.Duration) bool {
+	if h.unheard[c.host] {
+		return true
+	}
+	r := h.relations[spaceIdentity{space, c.identity}]
+	return r != nil && slices.ContainsFunc(r.open, func(a *attempt) bool { return a.isReplaceable(now) })
+}
+
 // free reports whether neither load nor a back-off has kept the requester from drawing the identity since a time.
 func (r *relation) free(since, now time.Duration, maxLoad int) bool {
 	return r == nil || len(r.open) < maxLoad && r.avoided < since && r.fullAt <= since &&
@@ -186,6 +195,9 @@ func (v *privateTasks) closeAttempt(h *taskHost, a *attempt, now time.Duration) 
 		r.avoided = now + truth.DelayOf(h.limits, truth.WorkerBackoffMS) + slack
 	}
 	if i := slices.Index(r.open, a); i >= 0 {
+		if a.isReplaceable(now) {
+			put(&h.unheard, a.peer, true)
+		}
 		if len(r.open) >= h.limit(truth.WorkerLoad) {
 			r.fullAt = now
 		}

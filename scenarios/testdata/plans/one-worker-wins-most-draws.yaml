@@ -1,5 +1,5 @@
-# After a short loss of all packets and a damaged disk, one of three workers wins nearly all draws of a requester. It is not known
-# whether the node or the checker is wrong (compute/task-fair-lottery).
+# A requester cannot reach two of its three workers, and replaces them. It then chooses them last, so the third rightly wins nearly
+# all draws (compute/task-fair-lottery).
 lgos-sim-plan: 1
 seed: 1439755804296014
 nodes: 12

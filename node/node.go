@@ -223,6 +223,7 @@ func (n *Node) Step(now step.Now, in step.Input, out *step.Effects) {
 	case *step.Drained:
 		n.overlay.Drained(in)
 		n.flushPings()
+		n.flushBeaconAnswers()
 		n.resumePulls(in.Conn)
 		n.content.Drained()
 	case *step.Timer:

@@ -135,6 +135,14 @@ func (n *Node) advanceReplication(in step.Input) {
 	}
 }
 
+// flushBeaconAnswers sends the answers that have waited for send credit. Call it before a pull continues, which takes all new credit.
+// A writer that is catching up would otherwise get no answer until its pull ends, and its later writes would wait as long.
+func (n *Node) flushBeaconAnswers() {
+	if n.beacon != nil {
+		n.beacon.Advance(n.now.Mono, n.out)
+	}
+}
+
 // onReplicationFrame handles a frame of a quorum round or of a fetch.
 func (n *Node) onReplicationFrame(l *overlay.Link, f wire.Frame) {
 	switch f := f.(type) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -51,11 +52,15 @@ func (q *Quorums) noteProgress(r *round, now time.Duration) {
 
 // leadOf returns the beacon that is sent a space's backlog first, or 0 if all chosen beacons are sent all of it.
 func (q *Quorums) leadOf(s *space, quorum []step.Addr) step.Addr {
-	if len(quorum) < 2 || !s.hasBacklog() || !q.host.isLeaf() {
+	if len(quorum) < 2 || q.hasOneRound() || !s.hasBacklog() || !q.host.isLeaf() {
 		return 0
 	}
 	return quorum[0]
 }
+
+// hasOneRound reports whether a space may have only one write round open. No later round can then stand for it, so each beacon needs
+// its own copy. No other round can use the uplink either, so the copies must overlap, or it would idle until each answer.
+func (q *Quorums) hasOneRound() bool { return q.host.Limits.Of(limits.QuorumWritesLimit) == 1 }
 
 // defers reports whether a write round is held back from a beacon other than the lead. That needs time to fetch the rounds that it
 // was not sent, if there are any.

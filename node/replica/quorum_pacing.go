@@ -232,7 +232,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 		case !isDue:
 		case v.answered && v.conn == l.Conn && isBehind && q.wouldRefuseAgain(r, v):
 			r.isHeld = true
-		case q.hasRoom(l, now):
+		case q.hasRoom(r, l, now):
 			q.sendWrite(r, v, l, now, out)
 		default:
 			r.isHeld = true
@@ -240,12 +240,24 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	}
 }
 
-// hasRoom reports whether the windows allow another write on a link. A leaf has only the shared one.
-func (q *Quorums) hasRoom(l *overlay.Link, now time.Duration) bool {
-	if q.host.isLeaf() {
-		return q.host.Uplink.HasRoomForBeacons(now)
+// hasRoom reports whether the windows allow a copy of a write round on a link. A leaf has only the shared one, which a sole round
+// would fill with its first copy.
+func (q *Quorums) hasRoom(r *round, l *overlay.Link, now time.Duration) bool {
+	if !q.host.isLeaf() {
+		return l.Upload().HasRoom(now)
 	}
-	return l.Upload().HasRoom(now)
+	isSecondCopy := q.hasOneRound() && r.copiesInTransit() == 1
+	return isSecondCopy || q.host.Uplink.HasRoomForBeacons(now)
+}
+
+// copiesInTransit counts the requests of a write round that their links still carry.
+func (r *round) copiesInTransit() (n int) {
+	for i := range r.votes {
+		if v := &r.votes[i]; v.number != 0 && v.request.IsCarried() {
+			n++
+		}
+	}
+	return n
 }
 
 // linkForWrite returns the link for a write round's next request to a beacon, or nil. There may be two, and only the one on which

@@ -31,6 +31,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		DownMax: 30 * time.Second,
 
 		Congestion:    s.Network.Congestion,
+		QueuesAcks:    spec.CarriesPackets(&s.Network),
 		Rates:         net.Rates,
 		RateUnderLoss: b.rateUnderLoss(net),
 	}

@@ -14,6 +14,13 @@ import (
 // No node can move a backlog faster than its link's rate. So an operation's deadline grows by the time that first copies of other
 // operations have needed on the slow links of its author and its receiver. Repeats and all other traffic get no allowance.
 // A host's link also counts as slow if loss limits all of its connections together to such a rate.
+//
+// The author's downlink counts only for large operations, and only if acknowledgements wait in its queue. A node can keep that queue
+// short by asking for little at a time, but it cannot ask for less than one operation. While a large one arrives, each round trip of
+// the node's own connections takes seconds.
+
+// largeOpBytes is the size above which one operation queues for more than a second at 128 kbit/s.
+const largeOpBytes = 16 << 10
 
 // firstCopies lists when an operation has crossed one direction of a slow link for the first time.
 type firstCopies struct {
@@ -42,7 +49,8 @@ func (c *firstCopies) since(from time.Duration) int {
 // linkUse is what the slow link of one host has carried.
 type linkUse struct {
 	up, down      firstCopies
-	rateUnderLoss float64 // in bit/s; 0 if loss does not make the link slow
+	largeDown     firstCopies // those of down that exceed largeOpBytes
+	rateUnderLoss float64     // in bit/s; 0 if loss does not make the link slow
 	counted       map[decode.Key]bool
 	foreign       map[decode.Key]int // the sizes of the operations that it has received, and that no honest host has written
 }
@@ -93,10 +101,13 @@ func (u *linkUse) count(direction *firstCopies, id decode.Key, bytes int, at tim
 	if !u.counted[id] {
 		u.counted[id] = true
 		direction.add(at, bytes)
+		if direction == &u.down && bytes > largeOpBytes {
+			u.largeDown.add(at, bytes)
+		}
 	}
 }
 
-// linkTime returns for how long first copies have used an author's slow uplink and a receiver's slow downlink since a time. Loss
+// linkTime returns for how long first copies have used an author's slow link and a receiver's slow downlink since a time. Loss
 // limits whole connections, and both hosts may share one, so its times do not add to the others.
 func (d *Checker) linkTime(author, receiver sim.HostID, from time.Duration) time.Duration {
 	t := d.History.Truth.Truth
@@ -105,6 +116,7 @@ func (d *Checker) linkTime(author, receiver sim.HostID, from time.Duration) time
 		bytes := use.up.since(from)
 		if model.HasSlowLink(t, author) {
 			up, _ = model.TimesOnLink(t, author, bytes)
+			up += d.timeBehindLargeOps(author, from)
 		}
 		underLoss = model.TimeAtRate(bytes, use.rateUnderLoss)
 	}
@@ -116,4 +128,14 @@ func (d *Checker) linkTime(author, receiver sim.HostID, from time.Duration) time
 		underLoss = max(underLoss, model.TimeAtRate(bytes, use.rateUnderLoss))
 	}
 	return max(up+down, underLoss)
+}
+
+// timeBehindLargeOps returns for how long large operations have held up the acknowledgements for a host's uploads since a time.
+func (d *Checker) timeBehindLargeOps(author sim.HostID, from time.Duration) time.Duration {
+	t := d.History.Truth.Truth
+	if !t.Net.QueuesAcks {
+		return 0
+	}
+	_, down := model.TimesOnLink(t, author, d.linkUse[author].largeDown.since(from))
+	return down
 }

@@ -78,3 +78,41 @@ func TestDeadlineAllowsForFirstCopies(t *testing.T) {
 		})
 	}
 }
+
+// TestDeadlineAllowsForLargeOperationsAtTheAuthor delivers an operation of host 3 to host 1 after its plain deadline. Host 3
+// receives 40 kB meanwhile, which take 5 s on its downlink.
+func TestDeadlineAllowsForLargeOperationsAtTheAuthor(t *testing.T) {
+	const within, beyond = 4500 * time.Millisecond, 5500 * time.Millisecond
+	for _, c := range []struct {
+		name       string
+		queuesAcks bool
+		operations int
+		late       time.Duration
+		fails      bool
+	}{
+		{name: "within the allowance", queuesAcks: true, operations: 1, late: within},
+		{name: "beyond it", queuesAcks: true, operations: 1, late: beyond, fails: true},
+		{name: "small operations", queuesAcks: true, operations: 4, late: within, fails: true},
+		{name: "acknowledgements that never wait", operations: 1, late: within, fails: true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := checktest.New(t, checkers.All, func(tr *truth.Truth) {
+				tr.Net.QueuesAcks = c.queuesAcks
+				tr.Net.Rates = func(h sim.HostID) (up, down float64) { return 0, map[sim.HostID]float64{3: 64_000}[h] }
+			})
+			s.Now = time.Minute
+			due := s.Truth.Due(s.Now, 0)
+			op := withhold(s)
+			s.Skip = nil
+			for range c.operations {
+				s.Message(2, strings.Repeat("x", 40_000/c.operations))
+			}
+			s.Now = due + c.late
+			s.Apply(1, op)
+			isLate := func(v sim.Violation) bool { return v.Property == "delivery/timely-delivery" && v.Ops[0] == op.ID }
+			if got := slices.ContainsFunc(s.Finish()["delivery"].Violations, isLate); got != c.fails {
+				t.Errorf("%v after the plain deadline: late %v, want %v", c.late, got, c.fails)
+			}
+		})
+	}
+}

@@ -164,6 +164,7 @@ type NetFigures struct {
 	RateUnderLoss func(a, b sim.HostID) float64
 
 	Congestion bool // connections have congestion control, so a message may wait for the window even without loss
+	QueuesAcks bool // acknowledgements wait in the links' queues, so a full downlink also slows what its host sends
 }
 
 // NodeFigures are the periods and limits that nodes were configured with, and those of their hosts' profile.

@@ -1,7 +1,9 @@
-# A host with 256 kbit/s up and 128 kbit/s down writes a backlog, while a Byzantine host floods the space. Its last operations
-# reach the others a second after their deadline (delivery/timely-delivery).
+# A host with 256 kbit/s up and 128 kbit/s down writes a backlog, while it receives a Byzantine host's very large operations. The
+# acknowledgements for its writes wait behind those, so their deadline must allow for that time. It may have only one round of writes
+# open, whose copies to three beacons must overlap (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 87376541277199
+luck: 39
 nodes: 14
 hosts: 5-6,9-10,13
 device: ""

@@ -111,12 +111,17 @@ func (v *view) isOutsider(p step.Addr) bool {
 }
 
 // linkedOutsiders returns the replicas to which a link is open, although they are not in a component that seems closed.
-func (v *view) linkedOutsiders() (peers []step.Addr) {
+func (v *view) linkedOutsiders() []step.Addr {
 	if !v.seemsClosed() {
 		return nil
 	}
+	return v.linkedPeers(v.isOutsider)
+}
+
+// linkedPeers returns the matching replicas that have views, and to which a link is open.
+func (v *view) linkedPeers(matches func(step.Addr) bool) (peers []step.Addr) {
 	for _, l := range v.links {
-		if l.usesViews && l.Open(v.space) && v.isOutsider(l.Peer) && !slices.Contains(peers, l.Peer) {
+		if l.usesViews && l.Open(v.space) && matches(l.Peer) && !slices.Contains(peers, l.Peer) {
 			peers = append(peers, l.Peer)
 		}
 	}
@@ -130,7 +135,11 @@ func (v *view) mergeComponent(out *step.Effects) {
 	if isSearching || v.now < v.pausedUntil || !v.seemsClosed() {
 		return
 	}
-	outsiders := v.provenOutsiders()
+	v.askOutsider(v.provenOutsiders(), out)
+}
+
+// askOutsider asks one of some peers to become a neighbour, if there are any. Both ends make room.
+func (v *view) askOutsider(outsiders []step.Addr, out *step.Effects) {
 	if len(outsiders) == 0 || !v.mayEvict() {
 		return
 	}
@@ -139,7 +148,7 @@ func (v *view) mergeComponent(out *step.Effects) {
 }
 
 // provenOutsiders returns the peers that the shuffles have missed too often. If k outsiders belonged to a component of n other
-// peers, each sighting would name one of them with a probability of k/(n+k). Anchors come first, since no peer can choose those.
+// peers, each sighting would name one of them with a probability of k/(n+k).
 func (v *view) provenOutsiders() []step.Addr {
 	c, linked := &v.component, v.linkedOutsiders()
 	n, k := len(v.active)+len(c.nearby), len(linked)
@@ -150,6 +159,11 @@ func (v *view) provenOutsiders() []step.Addr {
 	case c.sightings*k < missesOfClosed*(n+k), c.missed < missesWhileUp*(n+k):
 		return nil
 	}
+	return v.preferAnchors(linked)
+}
+
+// preferAnchors returns the anchors among some linked peers, since no peer can choose those. If there are none, it returns all.
+func (v *view) preferAnchors(linked []step.Addr) []step.Addr {
 	anchors := slices.DeleteFunc(slices.Clone(linked), func(p step.Addr) bool { return !v.Pinned(v.LinkTo(p)) })
 	if len(anchors) > 0 {
 		return anchors

@@ -17,7 +17,7 @@ import (
 //   - A node sends urgent requests when it has under half of its neighbours, not only when it has none.
 //   - Evictions by other peers are rate-limited, and spare the last neighbours that the node chose itself.
 //   - Peers that fell silent are retried; otherwise the sides of a partition would never reconnect.
-//   - A node whose shuffles show a small closed component swaps a neighbour for a peer outside it (see component).
+//   - A node whose shuffles show a small closed component swaps a neighbour for a peer outside it (see component and census).
 //   - Former neighbours are remembered, also across restarts (see rememberedPeers).
 type Membership struct {
 	Active  int           // maximum neighbours in a space; 5 in the paper
@@ -163,6 +163,7 @@ func (o *Overlay) Tick(out *step.Effects) {
 		v.expire(out)
 		v.retryLost(out)
 		v.mergeComponent(out)
+		v.beginCensus(out)
 	}
 }
 

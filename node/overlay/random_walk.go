@@ -97,6 +97,8 @@ func (v *view) cycle(out *step.Effects) {
 func (v *view) onShuffle(from *Link, f *wire.Shuffle, out *step.Effects) {
 	peers := f.Peers[:min(len(f.Peers), sampleActive+samplePassive+1)]
 	switch last := len(f.Path) - 1; {
+	case isCensusToken(f):
+		v.onCensusToken(from, f, out)
 	case len(f.Path) >= passiveWalk:
 	case f.Reply && last < 0:
 		if v.offered != nil { // accept one reply per shuffle started

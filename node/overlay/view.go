@@ -28,6 +28,7 @@ type view struct {
 	evictions   bucket
 	remembered  rememberedPeers
 	component   component
+	census      census
 	neighbourSearch
 	bridgeSearch
 	bridgeTurns
@@ -192,6 +193,7 @@ func (v *view) removeActive(l *Link, out *step.Effects) {
 func (v *view) changed(l *Link, up bool, out *step.Effects) {
 	v.vacantCycles = 0
 	v.component.reset()
+	v.scheduleCensus(!up)
 	n := out.Note(step.NoteNeighbour)
 	if n.Op, n.Peer, n.N = v.space, l.Peer, int64(l.Conn); !up {
 		n.N = -n.N

@@ -207,6 +207,16 @@
   untested: Redundant with anchors, which keep a node connected whatever its view holds.
   test: TestStrangersEvictSlowly
 
+- defence: A node with a view of three takes a census after it has lost a neighbour, and leaves a closed component.
+  file: node/overlay/census.go
+  untested: Evictions close a component in fewer than one run in a thousand, and any change of timing ends such a run's split.
+  test: TestACensusMergesASmallComponentWithinACycle
+
+- defence: A census token causes an eviction only while the node's own census is under way, and only one.
+  file: node/overlay/census.go
+  untested: No Byzantine strategy forges tokens.
+  test: TestForgedTokensEvictOnlyOnceForEachCensus
+
 - defence: A Welcome that was not requested is refused.
   file: node/overlay/view.go
   untested: malformed-frames reaches it, but the same peer could get the slot with an urgent request.

@@ -1,5 +1,5 @@
-# After several outages and crashes, the twelve hosts of a space with a fan-out of 2 are still not connected 47 s after the last
-# fault (overlay/connectivity).
+# After several outages and crashes, twelve hosts with views of three swap neighbours for the peers that they had lost. At rare
+# timings two swaps cut the space in halves, which a census must find (overlay/connectivity).
 lgos-sim-plan: 1
 seed: 1127564759806335
 nodes: 12

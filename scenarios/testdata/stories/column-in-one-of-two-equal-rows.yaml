@@ -16,6 +16,8 @@ steps:
     as: d
   - {at: 6s, by: ann, do: view_document, with: {document: $d}, as: v}
   - {at: 6.01s, by: ann, do: apply_block_op, with: {document: $d, block: $v.blocks.1.block, op: insert, content: {type: tableRow, content: [{type: tableCell}]}}}
+  # This write advances Bob's logical clock, so that his row is the later one at every seed.
+  - {at: 6.2s, by: bob, do: create_channel, with: {name: hall}}
   - {at: 6.5s, by: bob, do: view_document, with: {document: $d}}
   - {at: 6.51s, by: bob, do: apply_block_op, with: {document: $d, block: $v.blocks.1.block, op: insert, content: {type: tableRow, content: [{type: tableCell}]}}}
   - {at: 7s, by: bob, do: view_document, with: {document: $d}}

@@ -128,12 +128,18 @@ func describe(pc *webrtc.PeerConnection, d webrtc.SessionDescription, line net.C
 	check(pc.SetLocalDescription(d))
 }
 
+// checksPerPair replaces pion's limit of 7 unanswered connectivity checks. pion checks every pair again whenever a
+// candidate arrives, so a burst of candidates can use up 7 before the first answer is back. A pair that works then
+// fails, depending on the order in which goroutines run.
+const checksPerPair = 100
+
 // browser returns a peer connection that responds to the signals on line.
 func (c call) browser(t *testing.T, host transport.Net, class netsim.NAT, line net.Conn) *webrtc.PeerConnection {
 	e := webrtc.SettingEngine{LoggerFactory: quiet()}
 	e.SetNet(host)
 	e.SetNetworkTypes([]webrtc.NetworkType{webrtc.NetworkTypeUDP4})
 	e.SetICEMulticastDNSMode(ice.MulticastDNSModeDisabled)
+	e.SetICEMaxBindingRequests(checksPerPair)
 	if c.hasty {
 		e.SetSrflxAcceptanceMinWait(0)
 		e.SetPrflxAcceptanceMinWait(0)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
@@ -24,6 +25,7 @@ func machineAt(load float64) func(benchmark, made string) results.Baseline {
 }
 
 func TestBenchWarnsOfABusyMachine(t *testing.T) {
+	slow.Skip(t)
 	t.Chdir(t.TempDir())
 	defer func() { benchMachine = machineAt(0) }()
 	const warning = "machine is busy, with a load of"

@@ -70,6 +70,7 @@ const maxPlanEvents = 2_500_000
 // costliestPlans take two thirds of the time of plansDir, so -short only reads them. Unlike the plans in testdata/slow-plans,
 // ci replays them.
 var costliestPlans = []string{
+	"batch-with-one-missing-receipt.yaml",
 	"beacon-crashes-at-first-boot.yaml",
 	"carets-count-as-a-subscription.yaml",
 	"coeditors-with-an-empty-row.yaml",

@@ -47,7 +47,7 @@ func TestKnownDefectsAreShown(t *testing.T) {
 		t.Errorf("docs/reference/builds.md has commands for\n%q, want\n%q", got, want)
 	}
 
-	for _, d := range slow.Cases(t, 8, shown) {
+	for _, d := range slow.Cases(t, 24, shown) {
 		t.Run(d.release+"/"+d.name, func(t *testing.T) {
 			if r := d.run(t); !d.isIn(r) {
 				t.Errorf("%s does not show the defect; its outcome is %+v", d.command, r.Grade())

@@ -23,6 +23,8 @@ type budget struct {
 	now   func() time.Time
 	began time.Time
 
+	shortestShare time.Duration // of a run: minRunTime, except in tests
+
 	noFindings bool // nothing will be investigated, so nothing is reserved
 
 	mu           sync.Mutex
@@ -35,7 +37,7 @@ type budget struct {
 }
 
 func newBudget(whole time.Duration) *budget {
-	return &budget{total: whole, now: time.Now, began: time.Now()}
+	return &budget{total: whole, now: time.Now, began: time.Now(), shortestShare: minRunTime}
 }
 
 func (b *budget) reserve() time.Duration {
@@ -106,7 +108,7 @@ func (b *budget) runLimit() time.Duration {
 	if b.total == 0 {
 		return 0
 	}
-	return max(b.searchLeft()/runDivisor, minRunTime)
+	return max(b.searchLeft()/runDivisor, b.shortestShare)
 }
 
 // failedRunLimit returns how long a run may take once a checker has failed in it; 0 is unlimited.

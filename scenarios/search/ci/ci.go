@@ -174,6 +174,8 @@ type runner struct {
 	baseErr error       // why there is no base
 	hung    atomic.Bool // a run left a goroutine spinning, so no more runs start
 
+	secondTry bool // runs have no share of the budget; see tryAgainWithoutShares
+
 	notices       notices
 	whyNotEarlier string // why Before gave no build, if it said so
 

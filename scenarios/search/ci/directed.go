@@ -82,6 +82,7 @@ func (r *runner) runAtTestSize(c *choice, set scenarios.Settings) (run Trial, pa
 	if run.Outcome == results.Fail && run.Record != nil {
 		r.grading.Lock()
 		defer r.grading.Unlock()
+		r.failedSmall = slices.DeleteFunc(r.failedSmall, func(t Trial) bool { return t.source == run.source }) // from its first try
 		r.failedSmall = append(r.failedSmall, run)
 	}
 	return run, run.Outcome == results.Pass, err

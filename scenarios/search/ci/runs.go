@@ -116,7 +116,7 @@ func (r *runner) runAll(runs []Trial, order []int, do func(i int) error) error {
 			errs[i] = fmt.Errorf("%s: %w", runs[i].Name, err)
 		}
 	})
-	r.started += len(runs)
+	r.started += len(order)
 	return errors.Join(errs...)
 }
 
@@ -154,7 +154,7 @@ func (r *runner) runOne(run *Trial, do func(scenarios.Settings) (*scenarios.Outc
 	began := time.Now()
 	defer func() { run.took = time.Since(began) }()
 	share, maxEvents := r.time.runLimit(), uint64(search.SweepEvents)
-	if run.written { // only the budget may keep it from being checked
+	if run.written || r.secondTry { // only the budget may keep it from being checked
 		share = 0
 	}
 	if run.source != nil && run.source.IsFile() && run.nodes > SmallNodes { // the limit is meant for small runs

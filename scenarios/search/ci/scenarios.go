@@ -111,7 +111,7 @@ func (r *runner) rounds() error {
 // still in use and exposes bugs in shared code that the newest release masks.
 func (r *runner) round(n int) ([]Trial, error) {
 	runs := make([]Trial, len(r.chosen))
-	err := r.runAll(runs, runOrder(r.chosen, r.report.Seed), func(i int) (err error) {
+	do := func(i int) (err error) {
 		src := &r.chosen[i].Source
 		stream := "ci/" + src.Scenario.Name
 		if n > 0 {
@@ -140,8 +140,32 @@ func (r *runner) round(n int) ([]Trial, error) {
 			runs[i], err = r.runUntilTested(src, set, stream)
 		}
 		return err
-	})
+	}
+	err := r.runAll(runs, runOrder(r.chosen, r.report.Seed), do)
+	if n == 0 {
+		err = errors.Join(err, r.tryAgainWithoutShares(runs, do))
+	}
 	return runs, err
+}
+
+// tryAgainWithoutShares repeats the runs that exceeded their share, with all the remaining search time. A share only
+// protects the other scenarios, which have now run, and the job cannot pass without these. The first try may also have
+// spent its time on compiling released nodes, which the second finds in the cache.
+func (r *runner) tryAgainWithoutShares(runs []Trial, do func(i int) error) error {
+	var cut []int
+	for i := range runs {
+		if runs[i].unfinished && runs[i].Why == cutShare {
+			cut = append(cut, i)
+		}
+	}
+	r.secondTry = true
+	defer func() { r.secondTry = false }()
+	return r.runAll(runs, cut, func(i int) error {
+		first := runs[i].took
+		err := do(i)
+		runs[i].took = max(runs[i].took, first) // for the estimate, if the budget stops it sooner
+		return err
+	})
 }
 
 // firstSettings returns the settings of a scenario's run before its size is chosen.

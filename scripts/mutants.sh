@@ -26,16 +26,21 @@ mutants_of_part() {
     }' checkers/mutants/*.yaml
 }
 
+# The mutated builds cannot download, and setup fetches only the embedding model. If this fails, the run that needs the model says so.
+fetch_models() { bin/lgos-sim models fetch speech.translate || true; }
+
 case "${1:-}" in
   listed) names=$(awk '!/^#/ { print $2 }' checkers/mutants/every-commit.txt) ;;
   part)
     [[ ${2:-} =~ ^[0-9]+/[1-9][0-9]*$ ]] || { echo "usage: scripts/mutants.sh part I/N, as in part 1/4" >&2; exit 3; }
     names=$(mutants_of_part "${2%/*}" "${2#*/}")
     [ "$names" ] || { echo "mutants.sh: part $2 has no mutants; use fewer parts" >&2; exit 3; }
+    fetch_models
     ;;
   harmless) exec "${harmless[@]}" ;;
   *)
     code=0
+    fetch_models
     "${mutants[@]}" --shard "${1:-0/1}" || code=$?
     "${harmless[@]}" || code=$?
     exit $code

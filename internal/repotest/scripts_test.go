@@ -61,6 +61,7 @@ func TestMutantsScript(t *testing.T) {
 	for args, want := range map[string]string{
 		"part 0/2": "--baseline-at-kill --only a,c,d\n",
 		"part 1/2": "--baseline-at-kill --only b\n",
+		"part 0/1": "models fetch speech.translate\nlgos-sim mutants",
 		"part 3/4": "has no mutants",
 		"part 1":   "usage:",
 		"0/1":      "detections.json --shard 0/1\nlgos-sim mutants checkers/mutants/harmless",

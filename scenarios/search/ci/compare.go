@@ -136,6 +136,9 @@ func (r *runner) findEarlierBuild(ctx context.Context) (err error) {
 	r.Before = nil
 	if why, none := errors.AsType[NoEarlierBuild](err); none {
 		r.whyNotEarlier = string(why)
+		if errors.Is(ctx.Err(), context.DeadlineExceeded) { // why is then only the signal that stopped the compiler
+			r.whyNotEarlier = "the earlier build did not compile within its share of the budget"
+		}
 		r.say(r.nothingToCompare())
 		return nil
 	}

@@ -75,3 +75,18 @@ func TestForeignBuild(t *testing.T) {
 		t.Errorf("%s: %+v\n%s", r.Outcome(), c, r.Text())
 	}
 }
+
+func TestEarlierBuildOutOfTime(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 0)
+	defer cancel()
+	r := &runner{Options: options(t), ctx: t.Context(), time: newBudget(0)}
+	r.Before = func(context.Context) (*search.Predecessor, error) {
+		return nil, NoEarlierBuild("go build: signal: killed")
+	}
+	if err := r.findEarlierBuild(ctx); err != nil {
+		t.Fatal(err)
+	}
+	if note := r.nothingToCompare(); !strings.Contains(note, "share of the budget") {
+		t.Errorf("want the budget as the reason, got %q", note)
+	}
+}

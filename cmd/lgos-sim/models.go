@@ -14,9 +14,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/input/textfile"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
+	"github.com/lifegraph-os/lgos-sim/internal/models/engine"
 	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
 	"github.com/lifegraph-os/lgos-sim/internal/text/meter"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -27,16 +29,18 @@ type modelFlags struct {
 	folder                 string
 	top, tokens            int
 	instruct, multilingual bool
+	device                 modelDevice
 }
 
 func newModels() *cobra.Command {
-	f := &modelFlags{}
+	f := &modelFlags{device: device.Auto}
 	cmd := &cobra.Command{
 		Use:   "models",
 		Short: "List, download and try the pretrained models of inference tasks",
 		Long: `List the pretrained models of embedding, generation and speech, and check their files
 against the pinned hashes. A model is downloaded from Hugging Face when it is first needed.
-HF_ENDPOINT names a mirror, HF_TOKEN is sent to the hub, and HF_HUB_OFFLINE=1 forbids downloads.`,
+HF_ENDPOINT names a mirror, HF_TOKEN is sent to the hub, and HF_HUB_OFFLINE=1 forbids downloads.
+A model runs on a GPU if there is one that passes a check against the CPU, and else on all cores.`,
 		Example: `  lgos-sim models fetch text.embed
   lgos-sim models search "the tests are failing" messages.txt
   lgos-sim models generate "The build is broken, so we"
@@ -67,7 +71,11 @@ HF_ENDPOINT names a mirror, HF_TOKEN is sent to the hub, and HF_HUB_OFFLINE=1 fo
 	for _, c := range []*cobra.Command{search, embed, route} {
 		c.Flags().BoolVar(&f.multilingual, "multilingual", false, "use the multilingual model instead of the English one")
 	}
-	cmd.AddCommand(search, generate, embed, route, newTranslate(f), newSpeak(f),
+	translate := newTranslate(f)
+	for _, c := range []*cobra.Command{search, generate, embed, route, translate} {
+		c.Flags().Var(&f.device, "device", "where the model runs: cpu, webgpu or auto")
+	}
+	cmd.AddCommand(search, generate, embed, route, translate, newSpeak(f), newModelWorker(),
 		&cobra.Command{Use: "list", Short: "List the models, and check their files", Args: cobra.NoArgs, RunE: f.list},
 		&cobra.Command{Use: "fetch [MODEL…]", Short: "Download missing and damaged files, by default of all but the larger Whispers", RunE: f.fetch})
 	return cmd
@@ -141,20 +149,17 @@ func downloadObserver(cmd *cobra.Command) modelstore.Observer {
 	}}
 }
 
-func (f *modelFlags) embedder(cmd *cobra.Command) models.Embed {
-	return func(input []byte) ([]byte, error) {
-		if cmd.Context().Err() != nil {
-			return nil, exit{exitNotGreen, "interrupted"}
-		}
-		if f.multilingual {
-			return models.Do(cmd.Context(), f.options(cmd), gpu.TextEmbedMultilingual, input)
-		}
-		return models.Do(cmd.Context(), f.options(cmd), gpu.TextEmbed, input)
+func (f *modelFlags) embedder(cmd *cobra.Command) engine.Model {
+	if f.multilingual {
+		return f.open(cmd, gpu.TextEmbedMultilingual)
 	}
+	return f.open(cmd, gpu.TextEmbed)
 }
 
 func (f *modelFlags) embed(cmd *cobra.Command, texts []string) error {
-	vectors, err := models.Vectors(f.embedder(cmd), texts)
+	model := f.embedder(cmd)
+	defer model.Close()
+	vectors, err := models.Vectors(model.Do, texts)
 	for _, v := range vectors {
 		err = cmp.Or(err, json.NewEncoder(cmd.OutOrStdout()).Encode(v))
 	}
@@ -169,7 +174,9 @@ func (f *modelFlags) search(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	hits, err := models.Search(f.embedder(cmd), args[0], texts, f.top)
+	model := f.embedder(cmd)
+	defer model.Close()
+	hits, err := models.Search(model.Do, args[0], texts, f.top)
 	for _, h := range hits {
 		fmt.Fprintf(cmd.OutOrStdout(), "%5.2f  %d: %s\n", h.Score, lines[h.Index], withoutControls(texts[h.Index]))
 	}
@@ -222,7 +229,9 @@ func (f *modelFlags) route(cmd *cobra.Command, args []string) error {
 		}
 		destinations = append(destinations, models.Destination{Label: label, Description: description})
 	}
-	label, score, err := models.Route(f.embedder(cmd), args[0], destinations)
+	model := f.embedder(cmd)
+	defer model.Close()
+	label, score, err := models.Route(model.Do, args[0], destinations)
 	if err == nil {
 		fmt.Fprintf(cmd.OutOrStdout(), "%s %.2f\n", label, score)
 	}
@@ -237,7 +246,9 @@ func (f *modelFlags) generate(cmd *cobra.Command, args []string) error {
 	if f.instruct {
 		job, start = gpu.TextInstruct, ""
 	}
-	out, err := models.Do(cmd.Context(), f.options(cmd), job, gpu.EncodePrompt(uint32(f.tokens), args[0]))
+	model := f.open(cmd, job)
+	defer model.Close()
+	out, err := model.Do(gpu.EncodePrompt(uint32(f.tokens), args[0]))
 	if err == nil {
 		fmt.Fprintln(cmd.OutOrStdout(), strings.TrimRight(withoutControls(start+string(out)), "\n"))
 	}

@@ -63,11 +63,10 @@ func (f *speechFlags) translate(cmd *cobra.Command, args []string) error {
 	}
 	var lines []string
 	inputs := models.Utterances(sound.Resample(gpu.SpeechRate).Samples)
+	model := f.open(cmd, job)
+	defer model.Close()
 	for i, input := range inputs {
-		if cmd.Context().Err() != nil {
-			return exit{exitNotGreen, "interrupted"}
-		}
-		text, err := models.Do(cmd.Context(), f.options(cmd), job, input)
+		text, err := model.Do(input)
 		if err != nil {
 			return err
 		}

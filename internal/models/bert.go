@@ -31,9 +31,9 @@ func newMultilingualEmbedder(files map[string][]byte, runtime Runtime) (*embedde
 	if err != nil {
 		return nil, err
 	}
-	words, found := g.weights.Tensor("embeddings.word_embeddings.weight")
-	if !found || words.DType() != safetensors.F32 {
-		return nil, errors.New("model.safetensors has no f32 word embeddings")
+	words, err := g.wordTable()
+	if err != nil {
+		return nil, err
 	}
 	g.bert()
 	run, err := g.open(runtime)
@@ -42,17 +42,35 @@ func newMultilingualEmbedder(files map[string][]byte, runtime Runtime) (*embedde
 	}
 	encode := func(tokens []int64) ([]Tensor, error) {
 		n := int64(len(tokens))
-		rows, positions := make([]float32, 0, n*bertWidth), make([]int64, n)
+		rows, positions := make([]float32, n*bertWidth), make([]int64, n)
 		for i, token := range tokens {
 			positions[i] = int64(i)
-			row := words.Data()[4*bertWidth*token:]
-			for j := range bertWidth {
-				rows = append(rows, math.Float32frombits(binary.LittleEndian.Uint32(row[4*j:])))
-			}
+			words.copyRow(rows[i*bertWidth:], token)
 		}
 		return run(Tensor{Shape: []int64{n, bertWidth}, Floats: rows}, Tensor{Shape: []int64{n}, Ints: positions})
 	}
 	return &embedder{tokenizer: tokenizer, tokens: bertTokens, encode: encode}, nil
+}
+
+// wordWeights is the name of BERT's word embeddings.
+const wordWeights = "embeddings.word_embeddings.weight"
+
+// wordTable holds an embedding of bertWidth little-endian f32 for each token.
+type wordTable []byte
+
+func (g *builder) wordTable() (wordTable, error) {
+	words, found := g.weights.Tensor(wordWeights)
+	if !found || words.DType() != safetensors.F32 {
+		return nil, errors.New("model.safetensors has no f32 word embeddings")
+	}
+	return words.Data(), nil
+}
+
+func (t wordTable) copyRow(to []float32, token int64) {
+	row := t[4*bertWidth*token:]
+	for j := range to[:bertWidth] {
+		to[j] = math.Float32frombits(binary.LittleEndian.Uint32(row[4*j:]))
+	}
 }
 
 // bert takes the word embeddings [n, width] and the positions [n], and gives the last states [n, width].

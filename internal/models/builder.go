@@ -11,10 +11,15 @@ import (
 // builder adds the layers of a transformer to a graph. Its values have no batch dimension: states are [tokens, width].
 type builder struct {
 	graph
-	weights safetensors.SafeTensors
+	weights tensorFile
 	prefix  string   // of every tensor's name
 	cache   []string // the extended keys and values, in the order of their inputs
 	err     error
+}
+
+// tensorFile has a model's weights by their names in PyTorch.
+type tensorFile interface {
+	Tensor(name string) (safetensors.TensorView, bool)
 }
 
 func newBuilder(weights []byte, prefix string) (*builder, error) {

@@ -20,7 +20,26 @@ type Options struct {
 	Embedding *Embedding          // replaces the model of text.embed
 }
 
-// Do runs one of the gpu.ModelJobs, and loads its model if this process has not done so. A *gpu.InputError is the same on every machine.
+// Store returns the folder of models that the options name.
+func (o Options) Store() (*modelstore.Store, error) {
+	store, err := modelstore.FromEnvironment(o.Folder)
+	if err != nil {
+		return nil, err
+	}
+	store.Observer = o.Observer
+	return store, nil
+}
+
+// LoadLibrary loads ONNX Runtime into the process, unless it has it. The error has the remedy.
+func LoadLibrary() error {
+	if err := device.LoadONNX(device.Options{}); err != nil {
+		return fmt.Errorf("no ONNX Runtime: %w; lgos-sim devices shows how to install it", err)
+	}
+	return nil
+}
+
+// Do runs one of the gpu.ModelJobs as a simulation does: on one thread of the CPU. Package engine has the faster ways.
+// It loads the job's model if this process has not done so. A *gpu.InputError is the same on every machine.
 // Any other error means that this machine cannot run the model, and says how to change that. ctx ends a download.
 func Do(ctx context.Context, opts Options, job string, input []byte) ([]byte, error) {
 	if _, err := gpu.TextWork(job, input); err != nil {
@@ -81,11 +100,10 @@ var loaded struct {
 }
 
 func load(ctx context.Context, opts Options, job string) (model, error) {
-	store, err := modelstore.FromEnvironment(opts.Folder)
+	store, err := opts.Store()
 	if err != nil {
 		return nil, err
 	}
-	store.Observer = opts.Observer
 	named := job == gpu.TextEmbed && opts.Embedding != nil
 	key := [2]string{store.Folder, job}
 	if named {
@@ -96,8 +114,8 @@ func load(ctx context.Context, opts Options, job string) (model, error) {
 	if m := loaded.models[key]; m != nil {
 		return m, nil
 	}
-	if err := device.LoadONNX(device.Options{}); err != nil { // before a download that would be in vain
-		return nil, fmt.Errorf("no ONNX Runtime: %w; lgos-sim devices shows how to install it", err)
+	if err := LoadLibrary(); err != nil { // before a download that would be in vain
+		return nil, err
 	}
 	var m model
 	if named {
@@ -150,6 +168,18 @@ func Open(job string, files map[string][]byte, runtime Runtime) (func(input []by
 	m, err := newModel(job, files, runtime)
 	if err != nil {
 		return nil, err
+	}
+	return m.do, nil
+}
+
+// OpenParallel is like Open, but embeds a job's texts on up to that many goroutines. The output has the same bits.
+func OpenParallel(job string, files map[string][]byte, runtime Runtime, goroutines int) (func(input []byte) ([]byte, error), error) {
+	m, err := newModel(job, files, runtime)
+	if err != nil {
+		return nil, err
+	}
+	if e, embeds := m.(*embedder); embeds {
+		e.goroutines = goroutines
 	}
 	return m.do, nil
 }

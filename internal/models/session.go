@@ -11,23 +11,61 @@ import (
 
 const built = true
 
-// newSession loads an ONNX file. The session is never released.
-func newSession(file []byte, inputNames, outputNames []string) (Session, error) {
-	options, err := ort.NewSessionOptions()
-	if err != nil {
-		return nil, err
-	}
-	defer options.Destroy()
-	// One thread each: simulations run side by side, and ONNX Runtime's idle threads spin.
-	if err := cmp.Or(options.SetIntraOpNumThreads(1), options.SetInterOpNumThreads(1)); err != nil {
-		return nil, err
-	}
-	s, err := ort.NewDynamicAdvancedSessionWithONNXData(file, inputNames, outputNames, options)
+// Open is a Runtime: it loads an ONNX file into a session, which lasts until Close.
+func (p *Provider) Open(file []byte, inputNames, outputNames []string) (Session, error) {
+	s, err := p.open(file, inputNames, outputNames)
 	if err != nil {
 		return nil, err
 	}
 	return func(inputs ...Tensor) ([]Tensor, error) { return run(s, inputs, outputNames) }, nil
 }
+
+func (p *Provider) open(file []byte, inputNames, outputNames []string) (*ort.DynamicAdvancedSession, error) {
+	options, err := ort.NewSessionOptions()
+	if err != nil {
+		return nil, err
+	}
+	defer options.Destroy()
+	if err := cmp.Or(options.SetIntraOpNumThreads(max(p.Threads, 1)), options.SetInterOpNumThreads(1)); err != nil {
+		return nil, err
+	}
+	if p.WebGPU {
+		// The library has no option that names an adapter.
+		if err := options.AppendExecutionProvider("WebGPU", map[string]string{"powerPreference": "high-performance"}); err != nil {
+			return nil, err
+		}
+	}
+	s, err := ort.NewDynamicAdvancedSessionWithONNXData(file, inputNames, outputNames, options)
+	if err != nil {
+		return nil, err
+	}
+	p.releases = append(p.releases, s.Destroy)
+	return s, nil
+}
+
+// Product returns a function that writes the matrix product of a and b to c, which is how benchmarks time the library's
+// MatMul. Each call reads both operands from the host's memory, and allocates nothing there.
+func (p *Provider) Product(a, b, c Tensor) (multiply func() error, _ error) {
+	var g graph
+	g.output(g.op("MatMul", g.input(onnxFloat, 2), g.input(onnxFloat, 2)), 2)
+	s, err := p.open(g.file(), g.inputs, g.outputs)
+	if err != nil {
+		return nil, err
+	}
+	var values []ort.Value
+	for _, t := range []Tensor{a, b, c} {
+		v, err := t.value()
+		if err != nil {
+			return nil, err
+		}
+		values = append(values, v)
+		p.releases = append(p.releases, v.Destroy)
+	}
+	return func() error { return s.Run(values[:2], values[2:]) }, nil
+}
+
+// Version returns that of the ONNX Runtime that the process has loaded.
+func Version() string { return ort.GetVersion() }
 
 func run(s *ort.DynamicAdvancedSession, inputs []Tensor, outputNames []string) ([]Tensor, error) {
 	values := make([]ort.Value, len(inputs)+len(outputNames))

@@ -11,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
@@ -31,19 +30,21 @@ func newBenchGPU() *cobra.Command {
 		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GPUTable).CSV() }})
 	f.warn = func(text string) { newPrinter(cmd.ErrOrStderr()).row("warning ", text) }
 	cmd.Example = "  lgos-sim bench gpu --kernel matmul.f32 --size 512,32768,2097152 --browser --plot gpu.html\n" +
+		"  lgos-sim bench gpu --kernel text.embed --size 256\n" +
 		"  lgos-sim bench gpu --device webgpu --save-profile my-gpu.yaml\n" +
 		"  lgos-sim run bisection --set device=my-gpu.yaml"
 	cmd.Long = cmd.Short + ".\nWithout --device it times all that are available, the reference, gonum and ONNX Runtime.\n" +
 		"For WebGPU it also gives the phases, the device's peaks, and the size from which it beats the CPU.\n" +
+		"Pretrained models that are downloaded are timed on one core, on all, and on a GPU (onnx-webgpu).\n" +
 		"A profile is that of the first --device, or else of the browser."
 	cmd.PreRun = func(cmd *cobra.Command, _ []string) {
 		runsShaders := len(f.Devices) == 0 || f.Browser || slices.Contains(f.Devices, device.WebGPU) || slices.Contains(f.Devices, bench.Browser)
 		warnOfIgnored(cmd, noEffect{!runsShaders, "variant", "on these devices, which run no shaders"})
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVar(&f.Kernels, "kernel", nil, "time only these kernels, as in matmul.f32,bfs.u32")
+	flags.StringSliceVar(&f.Kernels, "kernel", nil, "time only these kernels or models, as in matmul.f32,text.embed")
 	flags.StringSliceVar(&f.Devices, "device", nil, "time only these: "+strings.Join(bench.GPUDevices(), ", "))
-	flags.IntSliceVar(&f.Sizes, "size", nil, "numbers in an input, or messages for chat.classify")
+	flags.IntSliceVar(&f.Sizes, "size", nil, "numbers in an input, or else its messages, texts or new tokens")
 	f.variant.add(cmd)
 	flags.BoolVar(&f.Browser, "browser", false, "also time the shaders in headless Chromium")
 	flags.StringVar(&f.profile, "save-profile", "", "save the times in `FILE`, for the key device of a scenario")
@@ -52,8 +53,8 @@ func newBenchGPU() *cobra.Command {
 
 func (f *gpuFlags) check() error {
 	for _, name := range f.Kernels {
-		if !slices.Contains(gpu.Names(), name) {
-			return fmt.Errorf("--kernel %s: there is no such kernel; there are %s", name, strings.Join(gpu.Names(), ", "))
+		if !slices.Contains(bench.GPUKernels(), name) {
+			return fmt.Errorf("--kernel %s: there is no such kernel; there are %s", name, strings.Join(bench.GPUKernels(), ", "))
 		}
 	}
 	for _, name := range f.Devices {

@@ -19,13 +19,13 @@ import (
 type GPUOptions struct {
 	Least    time.Duration // minimum time for which a row repeats its kernel; 0 means 300 ms
 	Progress func(GPURow)  // called after each row
-	Kernels  []string      // the kernels to time; none means all
+	Kernels  []string      // what to time, of GPUKernels; none means all kernels, and the models that are downloaded
 
 	// Devices are the only ones to time, of GPUDevices. None means all native ones that are available, beside the reference
 	// and the libraries.
 	Devices []string
 	Browser bool  // also time the device Browser
-	Sizes   []int // numbers in an input, or messages, each lowered to a kernel's limit; none means the customary jobs
+	Sizes   []int // numbers in an input, or messages, texts or tokens, each lowered to a kernel's limit; none means the customary jobs
 
 	Variant string // the only shader variant to try, as in device.Options; empty means the first that passes the self-test
 
@@ -41,18 +41,25 @@ const (
 )
 
 // GPU times every compute kernel on the reference and on each available device, and compares their outputs. It also times
-// gonum and ONNX Runtime where they have the operation. It changes GOMAXPROCS while it times a row on one core.
+// gonum and ONNX Runtime where they have the operation, and the pretrained models. It changes GOMAXPROCS while it times a row on one core.
 func GPU(o GPUOptions) (GPUTable, error) {
 	b := gpuBench{GPUOptions: o}
 	b.Context = cmp.Or(o.Context, context.Background())
 	b.Least = cmp.Or(o.Least, 300*time.Millisecond)
 	b.table = GPUTable{Go: runtime.Version(), Arch: runtime.GOOS + "/" + runtime.GOARCH, Cores: runtime.GOMAXPROCS(0)}
 	for _, name := range o.Kernels {
-		if _, ok := gpu.Find(name); !ok {
+		if !slices.Contains(GPUKernels(), name) {
 			return b.table, fmt.Errorf("bench: there is no kernel %q", name)
 		}
 	}
 	if err := device.CheckVariant(o.Variant); err != nil {
+		return b.table, fmt.Errorf("bench: %w", err)
+	}
+	if slices.Equal(slices.Compact(slices.Clone(o.Devices)), []string{Provider}) { // a peer needs a row to stand beside
+		b.Devices = []string{Provider, device.CPU}
+	}
+	chosenModels, err := b.chooseModels()
+	if err != nil {
 		return b.table, fmt.Errorf("bench: %w", err)
 	}
 	defer func() {
@@ -60,7 +67,7 @@ func GPU(o GPUOptions) (GPUTable, error) {
 			d.Close()
 		}
 	}()
-	err := b.openDevices()
+	err = b.openDevices()
 	if err != nil {
 		return b.table, err
 	}
@@ -82,6 +89,11 @@ func GPU(o GPUOptions) (GPUTable, error) {
 			}
 		}
 	}
+	for _, name := range chosenModels {
+		if err := b.runModel(name); err != nil {
+			return b.table, fmt.Errorf("bench: %s: %w", name, err)
+		}
+	}
 	if len(b.table.Rows) == 0 {
 		return b.table, fmt.Errorf("bench: %s may run none of these kernels%s", strings.Join(o.Devices, ", "), b.table.whyExcluded())
 	}
@@ -91,8 +103,9 @@ func GPU(o GPUOptions) (GPUTable, error) {
 
 type gpuBench struct {
 	GPUOptions
-	devices []device.Device
-	table   GPUTable
+	devices  []device.Device
+	provider providerState
+	table    GPUTable
 }
 
 // run adds the rows of one job.
@@ -150,7 +163,7 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 		}
 	}
 	setRatios(b.table.Rows[firstRow:], b.table.Peers[firstPeer:])
-	return nil
+	return b.timeProviderPeer(k, blank, job.input, want, b.table.Rows[firstRow:])
 }
 
 // timeReference returns the right output of a job. It adds the reference's row, unless the options name the devices.

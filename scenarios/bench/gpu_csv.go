@@ -44,5 +44,6 @@ func (r GPURow) cells(a GPUAdapter) []gpuCell {
 		{"vs_cpu", r.VsCPU}, {"vs_gonum", r.VsGonum}, {"vs_onnx", r.VsONNX},
 		{"upload_s", p.Upload}, {"compute_s", p.Compute}, {"readback_s", p.Readback}, {"other_s", p.Other}, {"timestamps", p.Timestamps},
 		{"compute_rate", p.Rate}, {"compute_gb_per_s", p.GBPS}, {"peak_gflops", a.PeakGFLOPS}, {"peak_gb_per_s", a.PeakGBPS},
+		{"vs_onnx_webgpu", r.VsProvider}, {"vs_one_core", r.VsOneCore},
 	}
 }

@@ -15,10 +15,15 @@ import (
 const Browser = "browser"
 
 // GPUDevices returns the values of GPUOptions.Devices.
-func GPUDevices() []string { return []string{device.CPU, device.WebGPU, device.ONNX, Browser} }
+func GPUDevices() []string {
+	return []string{device.CPU, device.WebGPU, device.ONNX, Browser, Provider}
+}
 
 // openDevices opens the devices that the options name, which must exist, or else those that are available.
 func (b *gpuBench) openDevices() error {
+	if b.namesOnlyModels() {
+		return nil
+	}
 	required := slices.Clone(b.Devices)
 	kinds := slices.Clone(b.Devices)
 	if len(kinds) == 0 {
@@ -29,7 +34,7 @@ func (b *gpuBench) openDevices() error {
 		kinds = append(kinds, Browser)
 	}
 	for i, kind := range kinds {
-		if slices.Contains(kinds[:i], kind) {
+		if slices.Contains(kinds[:i], kind) || kind == Provider { // each of its jobs has its own process
 			continue
 		}
 		d, err := openDevice(b.Context, kind, b.Variant)

@@ -38,7 +38,21 @@ func (t GPUTable) ProfileWarning(kind string) string {
 }
 
 func (t GPUTable) profile(kind string) (*deviceprofile.Profile, error) {
-	own := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.Device == kind })
+	// The rows of a kernel and of a model name the same hardware differently. A tab's models are not timed.
+	forModels := map[string]string{device.CPU: ortName, device.ONNX: ortName, device.WebGPU: Provider, Provider: Provider}[kind]
+	runs := func(r GPURow) bool {
+		if r.ofModel() {
+			return r.Device == forModels
+		}
+		return r.Device == kind && !r.Declined
+	}
+	onCPU := func(r GPURow) bool {
+		if r.ofModel() {
+			return r.Device == ortName && forModels != ""
+		}
+		return r.Device == device.CPU
+	}
+	own := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.Device == kind || runs(r) })
 	if own < 0 {
 		return nil, fmt.Errorf("the device %s ran none of these kernels%s", kind, t.whyExcluded())
 	}
@@ -47,10 +61,9 @@ func (t GPUTable) profile(kind string) (*deviceprofile.Profile, error) {
 		Adapter: t.Rows[own].Adapter, Software: t.Rows[own].Software,
 		Machine: model + ", " + plural.Count(t.Cores, "core"), Commit: scenarios.Build().Commit,
 	}
-	runs := func(r GPURow) bool { return r.Device == kind && !r.Declined }
 	for _, r := range t.Rows {
 		sameWork := func(x GPURow) bool { return x.Kernel == r.Kernel && x.Work == r.Work }
-		standsIn := r.Device == device.CPU && !slices.ContainsFunc(t.Rows, func(x GPURow) bool { return sameWork(x) && runs(x) })
+		standsIn := onCPU(r) && !slices.ContainsFunc(t.Rows, func(x GPURow) bool { return sameWork(x) && runs(x) })
 		listed := slices.ContainsFunc(p.Points, func(x deviceprofile.Point) bool { return x.Kernel == r.Kernel && x.Work == r.Work })
 		if listed || r.Work == 0 || !runs(r) && !standsIn {
 			continue
@@ -58,9 +71,9 @@ func (t GPUTable) profile(kind string) (*deviceprofile.Profile, error) {
 		if !r.Equal && !r.Close {
 			return nil, fmt.Errorf("%s gave a wrong result for %s", r.Device, r.Kernel)
 		}
-		p.Inexact = p.Inexact || r.Close
+		p.Inexact = p.Inexact || r.Close && !r.ofModel()             // it is about the shaders of the compute kernels
 		took := max(time.Duration(r.Median*float64(time.Second)), 1) // a coarse clock may not have advanced
-		p.Points = append(p.Points, deviceprofile.Point{Kernel: r.Kernel, Work: r.Work, Time: took, Device: r.Device, Fallback: r.Device != kind})
+		p.Points = append(p.Points, deviceprofile.Point{Kernel: r.Kernel, Work: r.Work, Time: took, Device: r.Device, Fallback: !runs(r)})
 	}
 	return p, nil
 }

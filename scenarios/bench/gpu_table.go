@@ -16,7 +16,7 @@ type GPURow struct {
 	Device  string  `json:"device"` // it ends in -1core if the row is limited to one core and holds CPU time
 	Adapter string  `json:"adapter"`
 	Kernel  string  `json:"kernel"`
-	Size    int     `json:"size"` // numbers, or messages
+	Size    int     `json:"size"` // numbers, or messages, texts or tokens
 	Work    uint64  `json:"work"`
 	Unit    string  `json:"unit"`
 	Runs    int     `json:"runs"`
@@ -34,6 +34,9 @@ type GPURow struct {
 	RateUnit  string  `json:"rate_unit,omitempty"` // GFLOP/s, GOP/s or GB/s
 	VsGonum   float64 `json:"vs_gonum,omitempty"`  // gonum's median time divided by this row's
 	VsONNX    float64 `json:"vs_onnx,omitempty"`   // ONNX Runtime's median time divided by this row's
+
+	VsProvider float64 `json:"vs_onnx_webgpu,omitempty"` // the median time of the WebGPU provider's MatMul divided by this row's
+	VsOneCore  float64 `json:"vs_one_core,omitempty"`    // a model's median time on one core divided by this row's
 
 	Sized    bool `json:"sized,omitempty"`    // the input is that of --size, and not the customary one of that size
 	Close    bool `json:"close,omitempty"`    // a device's output is not equal, but differs only by rounding
@@ -62,6 +65,7 @@ type GPUTable struct {
 	Cores   int      `json:"cores,omitempty"`
 	Peers   []GPURow `json:"peers,omitempty"`   // gonum and ONNX Runtime, whose results are equal or close; baselines omit them
 	Missing []string `json:"missing,omitempty"` // the kinds of device that could not be opened
+	Skipped []string `json:"skipped,omitempty"` // why models, or the WebGPU provider, were not timed
 
 	Adapters   []GPUAdapter   `json:"adapters,omitempty"`
 	Crossovers []GPUCrossover `json:"crossovers,omitempty"`
@@ -90,12 +94,15 @@ func (t GPUTable) adapter(kind string) GPUAdapter {
 	return GPUAdapter{}
 }
 
-// whyExcluded continues an error with the self-tests that excluded kernels.
+// whyExcluded continues an error with the self-tests that excluded kernels, and with what was skipped.
 func (t GPUTable) whyExcluded() (text string) {
 	for _, a := range t.Adapters {
 		if a.Excluded != "" {
 			text += "; the self-test of " + a.Device + " says: " + a.SelfTest
 		}
+	}
+	for _, note := range t.Skipped {
+		text += "; " + note
 	}
 	return text
 }
@@ -114,7 +121,8 @@ func (t GPUTable) String() string {
 		fmt.Fprintf(&b, columns, "    "+r.Device, significant(1e3*r.Median), significant(1e3*r.Least), fmt.Sprint(r.Runs),
 			significant(r.Rate), r.RateUnit, speedRatio(r.VsGonum), speedRatio(r.VsONNX), bits)
 	}
-	for rest, kernel := t.Rows, ""; len(rest) > 0; {
+	kernelRows := where(t.Rows, func(r GPURow) bool { return !r.ofModel() })
+	for rest, kernel := kernelRows, ""; len(rest) > 0; {
 		job := rest[0]
 		ofJob := func(r GPURow) bool { return r.Kernel == job.Kernel && r.Size == job.Size }
 		if job.Kernel != kernel {
@@ -133,10 +141,16 @@ func (t GPUTable) String() string {
 				line(p, "close")
 			}
 		}
+		for _, r := range kernelRows {
+			if ofJob(r) && r.Variant != "" && r.VsProvider > 0 {
+				fmt.Fprintf(&b, "    %s has %s the speed of %s\n", r.Device, speedRatio(r.VsProvider), Provider)
+			}
+		}
 		if len(rest) == 0 || rest[0].Kernel != kernel {
 			t.writePhases(&b, kernel)
 		}
 	}
+	t.writeModels(&b)
 	b.WriteString("\n")
 	for _, note := range slices.Concat(t.notes(), t.verdicts()) {
 		writeWrapped(&b, "", note)
@@ -205,7 +219,7 @@ func (t GPUTable) notes() (notes []string) {
 		if r.Software {
 			add(r.Device + " is a software renderer: it runs on the CPU, so its rows say nothing about a real GPU")
 		}
-		if r.Declined || r.Close {
+		if r.Declined || r.Close && !r.ofModel() {
 			add(r.Device + " rounds differently: of its float jobs, a tab gives it only cosine.topk above 32 KiB")
 		}
 		if r.Device == Browser {
@@ -223,11 +237,12 @@ func (t GPUTable) notes() (notes []string) {
 	for _, kind := range t.Missing {
 		add(kind + ": not available; lgos-sim devices says why")
 	}
+	notes = append(notes, t.Skipped...)
 	if len(t.Peers) > 0 {
 		add("a ratio above 1× is faster than the library; libraries are timed on inputs decoded beforehand")
 	}
 	if slices.ContainsFunc(all, GPURow.single) {
-		add(fmt.Sprintf("%s rows are CPU time on one core, compared with each other; the rest is wall time on %s", oneCore, plural.Count(t.Cores, "core")))
+		add(fmt.Sprintf("%s rows are CPU time on one core; the rest is wall time on %s", oneCore, plural.Count(t.Cores, "core")))
 	}
 	add(fmt.Sprintf("devices' times include decoding, validation and transfers; %s, %s", t.Go, t.Arch))
 	return notes

@@ -120,6 +120,9 @@ func (c *Calls) translationArgs(env *Env) ([]sim.Arg, error) {
 	return []sim.Arg{job, {Name: "speech", Value: base64.StdEncoding.EncodeToString(speech)}}, nil
 }
 
+// SpokenSentence returns the input of a speech job for the sentence that Calls uses by default.
+func SpokenSentence() ([]byte, error) { return speechOf([]byte(defaultClip)) }
+
 // speechOf converts a WAV file to the input of the speech jobs.
 func speechOf(file []byte) ([]byte, error) {
 	sound, err := wav.Decode(file)
@@ -140,7 +143,7 @@ func newCallsClient(a args) (sim.Person, error) {
 	job := a.text("translate")
 	speech, err := base64.StdEncoding.DecodeString(a.text("speech"))
 	if err == nil && job != "" && len(speech) == 0 {
-		speech, err = speechOf([]byte(defaultClip))
+		speech, err = SpokenSentence()
 	}
 	if err != nil {
 		return nil, fmt.Errorf("speech: %w", err)

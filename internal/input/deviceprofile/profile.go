@@ -1,5 +1,5 @@
-// Package deviceprofile reads and writes device profiles: the times of compute kernels on one machine, as bench gpu measured
-// them. A scenario's group can name such a file as its device.
+// Package deviceprofile reads and writes device profiles: the times of compute kernels and models on one machine, as bench gpu
+// measured them. A scenario's group can name such a file as its device.
 package deviceprofile
 
 import (
@@ -42,7 +42,7 @@ type Profile struct {
 // Point is the time of one job.
 type Point struct {
 	Kernel string        `yaml:"kernel"`
-	Work   uint64        `yaml:"work"`   // in the kernel's unit; > 0
+	Work   uint64        `yaml:"work"`   // in the kernel's unit, or a model's gpu.TextWork; > 0
 	Time   time.Duration `yaml:"time"`   // 0 < Time ≤ MaxTime
 	Device string        `yaml:"device"` // the device that ran it, for people
 
@@ -93,7 +93,7 @@ func (p *Profile) validate(doc *yamlfile.Document) {
 		doc.Fail("times", "there are %d; a profile has 1 to %d", len(p.Points), MaxPoints)
 		return
 	}
-	kernels := gpu.Names()
+	kernels := slices.Concat(gpu.Names(), gpu.ModelJobs())
 	for i := range p.Points {
 		x := &p.Points[i]
 		at := fmt.Sprintf("times[%d]", i)

@@ -11,10 +11,13 @@ import (
 )
 
 const (
-	// batchTokens is the size of a batch: its texts times their padded length. The largest tensor has the attention scores,
-	// of 12 KiB for each token of a text of 256. They then take 144 MiB, and the WebGPU provider reuses only buffers of
-	// up to 160 MiB.
-	batchTokens = 12288
+	// batchTokens is the size of a batch: its texts times their padded length. It must not exceed 65,535 / bertHeads. The
+	// WebGPU provider's Softmax takes a workgroup for each token and head. Past 65,535 it rounds their number up to a square,
+	// and the surplus ones write past the end of their buffer, since ONNX Runtime 1.24 turns off the bounds checks.
+	batchTokens = 5456
+
+	// maxPadding is how many tokens a text may be shorter than the longest of its batch.
+	maxPadding = 64
 
 	// padTo divides every padded length. The provider then always uses the same shaders, which read four numbers at once.
 	padTo = 8
@@ -150,8 +153,12 @@ type batch struct {
 func batches(texts []tokenizedText) (all []batch) {
 	slices.SortStableFunc(texts, func(a, b tokenizedText) int { return cmp.Compare(len(b.tokens), len(a.tokens)) })
 	for len(texts) > 0 {
-		length := (len(texts[0].tokens) + padTo - 1) / padTo * padTo
-		n := min(max(batchTokens/length, 1), len(texts))
+		longest := len(texts[0].tokens)
+		length := (longest + padTo - 1) / padTo * padTo
+		n := min(batchTokens/length, len(texts))
+		for len(texts[n-1].tokens) < longest-maxPadding {
+			n--
+		}
 		all = append(all, batch{texts[:n], length})
 		texts = texts[n:]
 	}

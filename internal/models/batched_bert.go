@@ -6,8 +6,8 @@ import (
 )
 
 // batchedBERT builds BERT for b texts that are padded to t tokens each, with the sum over each text's tokens at the end, so
-// that a GPU returns one vector for a text and not t. ONNX Runtime fuses no operators for WebGPU, where MiniLM's own graph
-// has 320 operators that compute and this one about 120.
+// that a GPU returns one vector for a text and not t. ONNX Runtime fuses no operators for WebGPU, so this graph has
+// whole layer norms and activations, and less than half the operators of MiniLM's own.
 //
 // words has the word embeddings [b × t, width], and linear adds a linear layer. The further inputs are those of batch.tensors.
 // The output is [b, 1, width].

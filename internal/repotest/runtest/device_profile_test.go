@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
@@ -83,6 +84,25 @@ func TestAProfileSetsTheTimeOfJobsAndStaysInThePlan(t *testing.T) {
 		if err != nil || again.Record.Digest != out.Record.Digest {
 			t.Fatalf("without the file, the plan gives another run (error: %v)", err)
 		}
+	}
+}
+
+func TestAProfileSetsTheTimeOfAModel(t *testing.T) {
+	if why := models.RuledOut(); why != "" {
+		t.Skip(why)
+	}
+	file := writeProfile(t, "prefixsum.u32", "1s", "3s")
+	for name, text := range map[string]string{
+		file: strings.NewReplacer("prefixsum.u32", "text.embed", "size: 150", "size: 1").Replace(workersWithProfile),
+		filepath.Join(filepath.Dir(file), "profiles", "gpu.yaml"): "lgos-sim-device: 1\ntimes: [{kernel: text.embed, work: 200000000, time: 3s}]",
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	// Fetching the model takes under a second, and so would the job on a built-in device.
+	if out, settled := runWithProfile(t, file, nil); settled < 3 || settled > 4 || len(out.Record.Warnings) > 0 {
+		t.Errorf("a job of 3 s settled in %g s, with the warnings %q", settled, out.Record.Warnings)
 	}
 }
 

@@ -49,6 +49,9 @@ func (b *gpuBench) chooseModels() (chosen []string, _ error) {
 		b.skip("the models are not timed: %v", err)
 		return nil, nil
 	}
+	if b.Browser || slices.Contains(b.Devices, Browser) {
+		b.skip("the models are not timed in the browser")
+	}
 	var absent []string
 	for _, job := range wanted {
 		source, _ := modelstore.ForJob(job)

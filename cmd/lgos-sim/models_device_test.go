@@ -54,15 +54,15 @@ func TestModelsOnSwiftShader(t *testing.T) {
 		t.Errorf("want embeddings that differ from the CPU's only in their last bits, got\n%v and\n%v", got, want)
 	}
 
-	t.Chdir(t.TempDir())
-	text := must(t, "bench", "gpu", "--kernel", "text.embed", "--size", "1", "--device", bench.Provider, "--save-profile", "card.yaml")
-	if profile := contentOf(t, "card.yaml"); !strings.Contains(profile, "device: onnx-webgpu}") || !strings.Contains(text, " close\n") {
+	card, saved := filepath.Join(t.TempDir(), "card.yaml"), filepath.Join(t.TempDir(), "table.json")
+	text := must(t, "bench", "gpu", "--kernel", "text.embed", "--size", "1", "--device", bench.Provider, "--save-profile", card)
+	if profile := contentOf(t, card); !strings.Contains(profile, "device: onnx-webgpu}") || !strings.Contains(text, " close\n") {
 		t.Errorf("want the provider's time, with an output that is close:\n%s%s", text, profile)
 	}
 
-	must(t, "bench", "gpu", "--kernel", "matmul.f32", "--size", "5000", "--device", bench.Provider, "--json=t.json")
+	must(t, "bench", "gpu", "--kernel", "matmul.f32", "--size", "5000", "--device", bench.Provider, "--json="+saved)
 	var table bench.GPUTable
-	if err := json.Unmarshal([]byte(contentOf(t, "t.json")), &table); err != nil {
+	if err := json.Unmarshal([]byte(contentOf(t, saved)), &table); err != nil {
 		t.Fatal(err)
 	}
 	if len(table.Peers) != 1 || table.Peers[0].Device != bench.Provider || table.Rows[0].VsProvider <= 0 {

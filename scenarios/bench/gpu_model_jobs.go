@@ -80,7 +80,7 @@ func embeddingJob(size int) modelJob {
 func generationJob(name string, size int) modelJob {
 	prompt := "1, 2, 3, 4, 5, 6, 7, 8,"
 	if name == gpu.TextInstruct {
-		prompt = "Count to 1000.\x00" + prompt
+		prompt = "Write a long story about a lighthouse."
 	}
 	return modelJob{size: size, unit: "token", shape: plural.Count(size, "new token"), input: gpu.EncodePrompt(uint32(size), prompt)}
 }

@@ -43,6 +43,13 @@ func TestVersion5KeepsItsRecipes(t *testing.T) {
 	compareWithGolden(t, file, want, hashPlans(t, 5, want))
 }
 
+// TestVersion6KeepsItsRecipes does the same for v0.7, also with focused runs of every theme.
+func TestVersion6KeepsItsRecipes(t *testing.T) {
+	const file = "testdata/version6-recipes.txt"
+	want := slow.Cases(t, 7, readGolden(t, file))
+	compareWithGolden(t, file, want, hashPlans(t, 6, want))
+}
+
 // hashPlans returns the recipe with which each golden line begins, followed by the hash of its plan.
 func hashPlans(t *testing.T, generator int, golden []string) (lines []string) {
 	swarm := search.Swarm{Seed: 1, Generator: generator}
@@ -78,7 +85,7 @@ func TestVersion2KeepsItsRequests(t *testing.T) {
 	compareWithGolden(t, file, readGolden(t, file), hashRequests(wire.V5))
 }
 
-// TestVersion3KeepsItsRequests also covers versions 4 and 5, which have the same node release.
+// TestVersion3KeepsItsRequests also covers versions 4 to 6, which have the same node release.
 func TestVersion3KeepsItsRequests(t *testing.T) {
 	const file = "testdata/version3-requests.txt"
 	compareWithGolden(t, file, readGolden(t, file), hashRequests(wire.V6))

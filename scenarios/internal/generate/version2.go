@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
-// Versions 2 to 5 are released, so a recipe must keep its meaning. This file fixes what would otherwise grow with the product, and
+// Versions 2 to 6 are released, so a recipe must keep its meaning. This file fixes what would otherwise grow with the product, and
 // golden_test.go notices any other change. A new kind or release needs a new version of the generator.
 
 // nodeRelease returns the newest that hosts run. It also decides the charter version, and the requests that users make.

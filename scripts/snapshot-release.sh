@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Writes what the release guard compares with into internal/repotest/release/testdata/NAME: the commit's Go API, its names, and
-# files that its build writes. The folders of other releases stay. Then embeds its node, unless that is there already.
+# Writes what the release guard compares with into internal/repotest/release/testdata/NAME: the commit's Go examples, its names,
+# and files that its build writes. The folders of other releases stay. It rewrites the snapshot of the Go API beside them, from the
+# examples and shown.txt. Then it embeds the commit's node, unless that is there already.
 # It needs what scripts/setup.sh installs. See docs/reference/compatibility.md.
 set -euo pipefail
 [[ $# = 2 && $1 =~ ^v[0-9]+(\.[0-9]+)+$ ]] || { echo "usage: $0 NAME COMMIT, with a name such as v0.3" >&2; exit 3; }
@@ -19,7 +20,6 @@ mkdir -p "$files"
 git clone --quiet --shared --no-checkout . "$source" # not an archive: the build stamps its commit into what it writes
 git -C "$source" checkout --quiet --detach "$commit"
 
-go run ./internal/repotest/release/api/snapshot "$source" >"$work/new/api.go.txt"
 make -C "$source" --no-print-directory build web JOBS=off
 GOOS=wasip1 GOARCH=wasm go -C "$source" build -buildvcs=false -buildmode=c-shared -ldflags='-s -w' \
 	-o "$work/agent.wasm" ./scenarios/testdata/agent
@@ -29,7 +29,7 @@ gzip -9 --no-name <"$work/agent.wasm" >"$files/agent.wasm.gz"
 scripts=internal/live/browsertest/testdata
 rm -r "$source/internal/repotest/release"
 mkdir "$source/internal/repotest/release"
-cp internal/repotest/release/*.go "$source/internal/repotest/release"
+cp -R internal/repotest/release/*.go internal/repotest/release/snapshot "$source/internal/repotest/release"
 cp cmd/lgos-sim/release_test.go cmd/lgos-sim/release_snapshot_test.go "$source/cmd/lgos-sim"
 cp $scripts/*.mjs "$source/$scripts"
 ln -s "$PWD/third_party" "$source/third_party"
@@ -40,6 +40,9 @@ go -C "$source" test -count=1 -vet=off -tags snapshot -run '^TestSnapshotRelease
 
 rm -rf "$out"
 cp -R "$work/new" "$out"
+git -C "$source" clean --quiet --force -d # the released source again
+git -C "$source" checkout --quiet -- .
+go run ./internal/repotest/release/cut "$source" "$out"
 if find "$out" -type f | git check-ignore --no-index --stdin; then
 	echo "$0: git ignores the files above; change .gitignore" >&2
 	exit 1

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/repotest/release"
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 )
 
 var (
@@ -19,17 +20,17 @@ var (
 // TestSnapshotRelease writes a release's folder. scripts/snapshot-release.sh runs it inside the released source. It is a
 // test because only a test can reach the command tree of package main.
 func TestSnapshotRelease(t *testing.T) {
-	if err := os.WriteFile(filepath.Join(*snapshotOut, release.NamesFile), currentNames(t).Bytes(), 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(*snapshotOut, snapshot.NamesFile), currentNames(t).Bytes(), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if err := release.Write(filepath.Join(*snapshotOut, release.FilesDir), filepath.Join("..", ".."), *snapshotBinary, t.TempDir()); err != nil {
+	if err := release.Write(filepath.Join(*snapshotOut, snapshot.FilesDir), filepath.Join("..", ".."), *snapshotBinary, t.TempDir()); err != nil {
 		t.Fatal(err)
 	}
 	contents, err := readStored(copyStored(t, *snapshotOut))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := contents.Save(filepath.Join(*snapshotOut, release.ContentsFile)); err != nil {
+	if err := contents.Save(filepath.Join(*snapshotOut, snapshot.ContentsFile)); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -10,11 +10,12 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/repotest/release"
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 )
 
 // forEachRelease runs a subtest on the folder of each release.
 func forEachRelease(t *testing.T, test func(t *testing.T, dir string)) {
-	dirs, err := release.Folders(filepath.Join("..", ".."))
+	dirs, err := snapshot.Folders(filepath.Join("..", "..", snapshot.Dir))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,13 +73,13 @@ func currentNames(t *testing.T) release.Names {
 func TestReleaseNames(t *testing.T) {
 	names := currentNames(t)
 	forEachRelease(t, func(t *testing.T, dir string) {
-		b, err := os.ReadFile(filepath.Join(dir, release.NamesFile))
+		b, err := os.ReadFile(filepath.Join(dir, snapshot.NamesFile))
 		if err != nil {
 			t.Fatal(err)
 		}
 		released, err := release.ParseNames(b)
 		if err != nil {
-			t.Fatalf("%s: %v", release.NamesFile, err)
+			t.Fatalf("%s: %v", snapshot.NamesFile, err)
 		}
 		reportBreaks(t, "command lines or files written for release "+filepath.Base(dir)+" no longer work", names.Breaks(released))
 	})
@@ -87,7 +88,7 @@ func TestReleaseNames(t *testing.T) {
 // copyStored copies a release's stored files, since opening one may change it.
 func copyStored(t *testing.T, dir string) string {
 	files := t.TempDir()
-	if err := os.CopyFS(files, os.DirFS(filepath.Join(dir, release.FilesDir))); err != nil {
+	if err := snapshot.CopyFiles(dir, files); err != nil {
 		t.Fatal(err)
 	}
 	return files
@@ -110,7 +111,7 @@ func readStored(files string) (release.Contents, error) {
 // TestReleaseFiles checks that this build reads from each release's files everything that the release read.
 func TestReleaseFiles(t *testing.T) {
 	forEachRelease(t, func(t *testing.T, dir string) {
-		released, err := release.LoadContents(filepath.Join(dir, release.ContentsFile))
+		released, err := release.LoadContents(filepath.Join(dir, snapshot.ContentsFile))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -34,7 +34,7 @@ func availabilityDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: EvictsPromisedAncestors, Build: build, FixedIn: "after " + released.V06,
+			Gap: EvictsPromisedAncestors, Build: build, FixedIn: released.V07,
 			What:       "evicts the ancestors of a write for which it has given a receipt",
 			Properties: []string{"delivery/eventual-delivery", "convergence/acknowledged-writes"},
 			Instead:    "It keeps the write itself.",

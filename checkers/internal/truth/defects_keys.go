@@ -22,7 +22,7 @@ func keyDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: KeysForVoidGrants, Build: build, FixedIn: "after " + released.V06,
+			Gap: KeysForVoidGrants, Build: build, FixedIn: released.V07,
 			What:       "while it saves a grant or delegation that a revocation has invalidated, shares keys with its holder",
 			Properties: []string{"confidentiality/keys-for-members", "confidentiality/key-rotation"},
 			Instead:    "It stops once that is saved.",

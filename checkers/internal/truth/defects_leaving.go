@@ -81,12 +81,12 @@ func defectsOfLeaving() []KnownGap {
 	}
 	for _, build := range []string{released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: SignsWhileLinking, Build: build, FixedIn: "after " + released.V06,
+			Gap: SignsWhileLinking, Build: build, FixedIn: released.V07,
 			What:       "signs an operation that the link which it is saving forbids, and then denies it for lack of storage",
 			Properties: []string{"convergence/no-write-on-denial"},
 			Instead:    "No replica applies the operation.",
 		}, KnownGap{
-			Gap: AppointsWhileDemoting, Build: build, FixedIn: "after " + released.V06,
+			Gap: AppointsWhileDemoting, Build: build, FixedIn: released.V07,
 			What:       "signs an appointment that the demotion which it is saving forbids, and then denies it for lack of storage",
 			Properties: []string{"convergence/no-write-on-denial"},
 			Instead:    "No replica applies the appointment.",

@@ -15,24 +15,24 @@ const (
 func linkDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: DropsDistantPeers, Build: build, FixedIn: "after " + released.V06,
+			Gap: DropsDistantPeers, Build: build, FixedIn: released.V07,
 			What:       "drops a quiet neighbour to which a round trip takes over 5 s",
 			Properties: []string{"overlay/connectivity"},
 			Instead:    "The deadlines for delivery and durability still apply.",
 		}, KnownGap{
-			Gap: DropsAfterOneLoss, Build: build, FixedIn: "after " + released.V06,
+			Gap: DropsAfterOneLoss, Build: build, FixedIn: released.V07,
 			What:       "drops a quiet neighbour after one lost packet if three round trips take over 5 s",
 			Properties: []string{"overlay/connectivity"},
 			Instead:    "The deadlines for delivery and durability still apply.",
 		}, KnownGap{
-			Gap: PollsEverySpace, Build: build, FixedIn: "after " + released.V06,
+			Gap: PollsEverySpace, Build: build, FixedIn: released.V07,
 			What:       "polls its peers in each space separately, which fills a slow link that is in many spaces",
 			Properties: []string{"delivery/timely-delivery", "overlay/connectivity"},
 			Instead:    "These properties hold for hosts that have at least 6.4 kbit/s for each of their spaces.",
 		})
 	}
 	rows = append(rows, KnownGap{ // earlier releases have FloodsSlowLinks
-		Gap: StaysInTheMesh, Build: released.V06, FixedIn: "after " + released.V06,
+		Gap: StaysInTheMesh, Build: released.V06, FixedIn: released.V07,
 		What:       "keeps its neighbours behind a saturated link, so that a backlog crosses it late",
 		Properties: []string{"delivery/timely-delivery"},
 		Instead:    "The deadline applies to hosts whose link was not saturated.",

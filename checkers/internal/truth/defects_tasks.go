@@ -34,7 +34,7 @@ func taskDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V02, released.V03, released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: AnswersOnClosedLink, Build: build, FixedIn: "after " + released.V06,
+			Gap: AnswersOnClosedLink, Build: build, FixedIn: released.V07,
 			What:       "loses a job's answer if a copy of the job arrives on a link that then closes, and it or the requester is older than node release 6",
 			Properties: []string{"compute/task-worker-serves"},
 			Instead:    "The requester assigns the job again when its lease ends.",

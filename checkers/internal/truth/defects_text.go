@@ -26,7 +26,7 @@ const ExtendsMarksAtEnd Gap = "extends-marks-at-end"
 func textDefects() (rows []KnownGap) {
 	for _, build := range []string{released.V02, released.V03, released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: ExtendsMarksAtEnd, Build: build, FixedIn: "after " + released.V06,
+			Gap: ExtendsMarksAtEnd, Build: build, FixedIn: released.V07,
 			What:       "extends a mark that does not grow to text typed at the end, if the deleted characters there have an equal mark that grows",
 			Properties: []string{"convergence/mark-boundaries"},
 			Instead:    "All replicas show the same text and marks.",
@@ -34,12 +34,12 @@ func textDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V03, released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: SplitRevealsText, Build: build, FixedIn: "after " + released.V06,
+			Gap: SplitRevealsText, Build: build, FixedIn: released.V07,
 			What:       "reveals a deleted block's text when it splits what an older or Byzantine node has typed into that block",
 			Properties: []string{"convergence/editor-requests"},
 			Instead:    "All replicas show the same blocks.",
 		}, KnownGap{
-			Gap: MovesTextOfLosers, Build: build, FixedIn: "after " + released.V06,
+			Gap: MovesTextOfLosers, Build: build, FixedIn: released.V07,
 			What: "shows text in the previous block if it was typed while a proposal that now deletes its block was losing against a rival",
 			Properties: []string{
 				"convergence/editor-views", "convergence/editor-proposals", "convergence/editor-versions", "convergence/editor-requests",
@@ -47,7 +47,7 @@ func textDefects() (rows []KnownGap) {
 			},
 			Instead: "Replicas have the same operations.",
 		}, KnownGap{
-			Gap: RepeatsRows, Build: build, FixedIn: "after " + released.V06,
+			Gap: RepeatsRows, Build: build, FixedIn: released.V07,
 			What:       "makes both of two equal empty rows show when it adds a cell to the later one",
 			Properties: []string{"intent/same-change-once"},
 			Instead:    "Equal rows that get no cell still act as one.",

@@ -24,12 +24,12 @@ func viewDefects() (rows []KnownGap) {
 	}
 	for _, build := range []string{released.V04, released.V05, released.V06} {
 		rows = append(rows, KnownGap{
-			Gap: WritesToDisplacedRival, Build: build, FixedIn: "after " + released.V06,
+			Gap: WritesToDisplacedRival, Build: build, FixedIn: released.V07,
 			What:       "writes to settings or a profile that a fast clock has made the newest, and that a checkpoint then displaces",
 			Properties: []string{"kept/final-text-shown", "kept/durable-text-recoverable"},
 			Instead:    "It shows the newest.",
 		}, KnownGap{
-			Gap: NoLinksBetweenSpaces, Build: build, FixedIn: "after " + released.V06,
+			Gap: NoLinksBetweenSpaces, Build: build, FixedIn: released.V07,
 			What:    "does not know links into other spaces",
 			Instead: "It denies to_space, keeps such links, and shows their targets as missing.",
 		})

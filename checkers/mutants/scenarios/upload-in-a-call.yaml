@@ -22,7 +22,7 @@ steps:
   - at: 11s
     by: bob
     do: add_attachment
-    with: {message: $message, name: a.jpg, media_type: image/jpeg, data: {path: ../../../internal/repotest/release/testdata/v0.6/files/agent.wasm.gz}}
+    with: {message: $message, name: a.jpg, media_type: image/jpeg, data: {path: ../../../internal/repotest/release/testdata/v0.3/files/agent.wasm.gz}}
     reply: durable
 assert:
   - {metric: audio late, below: 5%}

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -30,15 +31,16 @@ func TestReleaseUpgrades(t *testing.T) {
 
 // runOnReleases runs a script on the files of each release whose node release is in a range.
 func runOnReleases(t *testing.T, first, last uint8, script string, args ...string) {
-	top, err := filepath.Abs(root)
-	if err != nil {
-		t.Fatal(err)
-	}
 	for _, r := range released.All() {
 		if r.Node < first || r.Node > last {
 			continue
 		}
-		files := filepath.Join(top, "internal/repotest/release/testdata", r.Name, "files")
-		t.Run(r.Name, func(t *testing.T) { run(t, script, append([]string{files}, args...)...) })
+		t.Run(r.Name, func(t *testing.T) {
+			files := t.TempDir()
+			if err := snapshot.CopyFiles(filepath.Join(root, snapshot.Dir, r.Name), files); err != nil {
+				t.Fatal(err)
+			}
+			run(t, script, append([]string{files}, args...)...)
+		})
 	}
 }

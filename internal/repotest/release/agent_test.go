@@ -5,12 +5,13 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // TestReleaseAgents runs the agent module that each release compiled from scenarios/testdata/agent on today's nodes.
 func TestReleaseAgents(t *testing.T) {
-	modules, _ := filepath.Glob(filepath.Join("testdata", "*", FilesDir, "agent.wasm.gz"))
+	modules, _ := filepath.Glob(filepath.Join("testdata", "*", snapshot.FilesDir, "agent.wasm.gz"))
 	if len(modules) == 0 {
 		t.Fatal("no release has a stored agent")
 	}

@@ -1,7 +1,6 @@
 package release
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,58 +8,43 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/api"
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 )
 
-// movingConstants name the newest version of something or count a list that grows, so their values are meant to change. They must still exist.
-var movingConstants = []string{"node/step.NoteKinds", "node/wire.Newest", "results.BaselineVersion", "results.SchemaVersion", "scenarios/search.NewestGenerator"}
+const root = "../../.."
 
-// tunableLimits are exported limits that the node declares to the checkers. They may be retuned.
-var tunableLimits = []string{
-	"node/journal.MaxWaiting", "node/journal.MaxWaitingBytes", "node/overlay.SideLinks", "node/launcher.ServeRate", "node/launcher.PeerTimeout",
-}
+// movingConstants name the newest version of something, so their values are meant to change. They must still exist.
+var movingConstants = []string{"node/wire.Newest"}
 
-// risingLimits are limits on input. Raising one keeps all that a release accepted, so their values may grow, but never shrink.
-var risingLimits = []string{
-	"node/ingest.MaxFile", "node/ingest.MaxUnpacked", "node/ingest.MaxPages", "node/ingest.MaxMemory", "node/ingest.MaxFuel",
-	"node/ingest.MaxText", "node/ingest.MaxNodes", "node/ingest.MaxResult", "scenarios.MaxIngestedFile",
-}
-
-// isRaised reports whether the rest of a message about a changed value shows a greater one.
-func isRaised(change string) bool {
-	var from, to int64
-	_, err := fmt.Sscanf(change, " from %d to %d", &from, &to)
-	return err == nil && to > from
-}
-
-// TestReleaseAPI checks that the exported Go API of each release is still there.
+// TestReleaseAPI checks that the Go names which the releases' manuals and examples show are still there, with their types.
 func TestReleaseAPI(t *testing.T) {
-	root := filepath.Join("..", "..", "..")
-	dirs, err := Folders(root)
-	if err != nil {
-		t.Fatal(err)
+	frozen, err := os.ReadFile(filepath.Join("testdata", snapshot.APIFile))
+	check(t, err)
+	module, err := api.Load(root, frozen)
+	check(t, err)
+	breaks, err := module.Breaks(frozen)
+	check(t, err)
+	breaks = slices.DeleteFunc(breaks, func(message string) bool {
+		name, _, _ := strings.Cut(message, ": value changed")
+		return slices.Contains(movingConstants, name)
+	})
+	if len(breaks) > 0 {
+		t.Errorf("Go programs that follow a release's manual no longer work (see docs/reference/compatibility.md):\n%s", strings.Join(breaks, "\n"))
 	}
-	snapshots := make([][]byte, len(dirs))
-	for i, dir := range dirs {
-		if snapshots[i], err = os.ReadFile(filepath.Join(dir, APIFile)); err != nil {
-			t.Fatal(err)
-		}
+}
+
+// TestReleaseExamples compiles each release's Go examples, unchanged, against today's source.
+func TestReleaseExamples(t *testing.T) {
+	archives, _ := filepath.Glob(filepath.Join("testdata", "*", snapshot.ExamplesFile))
+	if len(archives) == 0 {
+		t.Fatal("no release has stored its examples")
 	}
-	module, err := api.Load(root, snapshots...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, dir := range dirs {
-		breaks, err := module.Breaks(snapshots[i])
+	for _, file := range archives {
+		archive, err := os.ReadFile(file)
+		check(t, err)
+		err = api.ParseExamples(archive).Compile(root, t.TempDir())
 		if err != nil {
-			t.Fatalf("%s: %v", dir, err)
-		}
-		breaks = slices.DeleteFunc(breaks, func(message string) bool {
-			name, change, _ := strings.Cut(message, ": value changed")
-			return slices.Contains(movingConstants, name) || slices.Contains(tunableLimits, name) ||
-				slices.Contains(risingLimits, name) && isRaised(change)
-		})
-		if len(breaks) > 0 {
-			t.Errorf("Go programs written against release %s no longer work (see docs/reference/compatibility.md):\n%s", filepath.Base(dir), strings.Join(breaks, "\n"))
+			t.Errorf("the programs in %s no longer compile (see docs/reference/compatibility.md): %v", file, err)
 		}
 	}
 }

@@ -1,17 +1,17 @@
 package release
 
 import (
-	"path/filepath"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 	"github.com/lifegraph-os/lgos-sim/internal/source/released"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 )
 
 // TestReleaseNodes checks that the list of releases, their snapshots and their embedded nodes agree.
 func TestReleaseNodes(t *testing.T) {
-	dirs, err := Folders(filepath.Join("..", "..", ".."))
+	dirs, err := snapshot.Folders("testdata")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,78 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
+func serve(t *testing.T, data string) *live.Server {
+	t.Helper()
+	server, err := serveSpaces(data)
+	check(t, err)
+	t.Cleanup(func() { server.Close() })
+	return server
+}
+
+// TestReleaseFoundedSpaces has the founder fetch each stored founded space onto an empty disk, from the data folder and from its
+// backup. The founder must be shown the stored message, and the beacon must take a new one.
+func TestReleaseFoundedSpaces(t *testing.T) {
+	opened := 0
+	for _, r := range released.All() {
+		files := copyFiles(t, r.Name)
+		if !Has(files, founderFile) {
+			continue
+		}
+		opened++
+		var founder storedFounder
+		check(t, readJSON(filepath.Join(files, founderFile), &founder))
+		restored := t.TempDir()
+		_, err := live.Restore(filepath.Join(files, foundedBackup), restored)
+		check(t, err)
+		for source, data := range map[string]string{"folder": filepath.Join(files, foundedData), "backup": restored} {
+			server := serve(t, data)
+			for _, space := range founder.Spaces {
+				t.Run(r.Name+"/"+source+"/"+space.Name, func(t *testing.T) {
+					t.Parallel()
+					checkFoundedSpace(t, server, &founder, space, data == restored)
+				})
+			}
+		}
+	}
+	if opened == 0 {
+		t.Error("no release has stored founded spaces")
+	}
+}
+
+func checkFoundedSpace(t *testing.T, server *live.Server, founder *storedFounder, space foundedSpace, isRestored bool) {
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	own, err := native.Enter(ctx, server.LocalURL, space.ID, founder.key(), founderAddress(), nil)
+	check(t, err)
+	if own.Name != space.Name || own.Kind != space.Kind {
+		t.Errorf("want the %s space %s, got the %s space %s", space.Kind, space.Name, own.Kind, own.Name)
+	}
+	n, err := founder.open(ctx, server, own, t.TempDir())
+	check(t, err)
+	defer n.Close()
+
+	var chat struct{ Messages []struct{ Text string } }
+	var denial error // until the channel has arrived
+	err = n.Await(ctx, func() bool {
+		denial = n.Read(ctx, "view_chat", native.Fields{"channel": space.Channel}, &chat)
+		return len(chat.Messages) > 0
+	})
+	if err != nil || len(chat.Messages) != 1 || chat.Messages[0].Text != space.Message {
+		t.Fatalf("want the message %q, got %+v (%v, %v)", space.Message, chat.Messages, err, denial)
+	}
+	message := native.Fields{"channel": space.Channel, "text": "Written by a later build"}
+	if isRestored { // the only voter has forgotten its votes, so nothing becomes final until the owner forces a checkpoint
+		written, err := n.Write(ctx, "send_message", message)
+		check(t, err)
+		check(t, written.Durable(ctx))
+		return
+	}
+	err = n.WriteFinal(ctx, "send_message", message)
+	if err != nil {
+		t.Errorf("the stored beacon certifies no checkpoint: %v", err)
+	}
+}
+
 // TestReleaseFoldersTakeFoundedSpaces founds a space in each release's data folder. Both spaces must then admit the founder, also
 // from a backup.
 func TestReleaseFoldersTakeFoundedSpaces(t *testing.T) {
@@ -27,17 +99,10 @@ func TestReleaseFoldersTakeFoundedSpaces(t *testing.T) {
 		t.Run(r.Name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 			defer cancel()
-			serve := func(data string) *live.Server {
-				server, err := live.Start(live.Options{NodeOptions: live.NodeOptions{Data: data}, Listen: "127.0.0.1:0", Spaces: live.DefaultSpaceLimits()})
-				check(t, err)
-				t.Cleanup(func() { server.Close() })
-				return server
-			}
-			data, backup, restored := t.TempDir(), filepath.Join(t.TempDir(), "backup"), t.TempDir()
-			check(t, os.CopyFS(data, os.DirFS(filepath.Join("testdata", r.Name, FilesDir, LiveDir))))
+			data, backup, restored := filepath.Join(copyFiles(t, r.Name), LiveDir), filepath.Join(t.TempDir(), "backup"), t.TempDir()
 			keys, err := os.ReadFile(filepath.Join(data, "server.json"))
 			check(t, err)
-			server := serve(data)
+			server := serve(t, data)
 			addressSeed := make([]byte, ed25519.SeedSize)
 			user := ed25519.NewKeyFromSeed(slices.Repeat([]byte{7}, ed25519.SeedSize))
 			first, err := native.Join(ctx, server.URL, server.MemberToken, op.KeyOf(user), addressSeed)
@@ -53,7 +118,7 @@ func TestReleaseFoldersTakeFoundedSpaces(t *testing.T) {
 			_, err = live.Restore(backup, restored)
 			check(t, err)
 
-			server = serve(restored)
+			server = serve(t, restored)
 			for _, space := range []*setup.Setup{first, founded} {
 				_, err = native.Enter(ctx, server.URL, space.Space, user, addressSeed, nil)
 				if err != nil {

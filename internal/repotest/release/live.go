@@ -15,18 +15,20 @@ func readDataFolder(name string) func(dir string) (any, error) {
 	return func(dir string) (any, error) { return serveDataFolder(filepath.Join(dir, name)) }
 }
 
-// readBackup restores the stored backup, and serves the result.
-func readBackup(dir string) (any, error) {
-	data := filepath.Join(dir, "restored")
-	_, err := live.Restore(filepath.Join(dir, backupFile), data)
-	if err != nil {
-		return nil, err
+// readBackup restores a stored backup, and serves the result.
+func readBackup(name string) func(dir string) (any, error) {
+	return func(dir string) (any, error) {
+		data := filepath.Join(dir, name+".restored")
+		_, err := live.Restore(filepath.Join(dir, name), data)
+		if err != nil {
+			return nil, err
+		}
+		return serveDataFolder(data)
 	}
-	return serveDataFolder(data)
 }
 
-// serveDataFolder serves a data folder on loopback. It returns the invitations, which must stay valid, and the
-// beacon's space, which can come only from the beacon's own disk.
+// serveDataFolder serves a data folder on loopback. It returns the invitations, which must stay valid, the list of founded
+// spaces, and the first beacon's space, which can come only from the beacon's own disk.
 func serveDataFolder(data string) (any, error) {
 	folder := live.NodeOptions{Data: data}
 	server, err := live.Start(live.Options{NodeOptions: folder, Listen: "127.0.0.1:0", NoBeacon: true})
@@ -45,7 +47,13 @@ func serveDataFolder(data string) (any, error) {
 		return nil, fmt.Errorf("the beacon has %d spaces, want 1", len(id)/len(op.SpaceID{}))
 	}
 	space, err := node.space(op.SpaceID(id))
-	return map[string]any{"name": server.Name, "member token": server.MemberToken, "admin token": server.AdminToken, "space": space}, err
+	founded := server.FoundedSpaces()
+	for i := range founded {
+		founded[i].Folder = filepath.Base(founded[i].Folder)
+	}
+	return map[string]any{
+		"name": server.Name, "member token": server.MemberToken, "admin token": server.AdminToken, "space": space, "founded": founded,
+	}, err
 }
 
 // readTabRecording returns the header and the steps of a tab's recording. It runs no node, whose digests may have changed.

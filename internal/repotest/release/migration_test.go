@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -62,11 +63,12 @@ func migrate(d *storedDisk, window time.Duration) (records []step.Record) {
 // reads from the original: before the migration, after it, and after the rollback window. So must the release's node
 // within the window.
 func TestReleaseDisksMigrate(t *testing.T) {
-	dirs, _ := filepath.Glob(filepath.Join("testdata", "*", FilesDir))
-	if len(dirs) == 0 {
-		t.Fatal("there are no stored files")
+	disks, _ := filepath.Glob(filepath.Join("testdata", "*", snapshot.FilesDir, diskFile))
+	if len(disks) == 0 {
+		t.Fatal("there are no stored disks")
 	}
-	for _, dir := range dirs {
+	for _, disk := range disks {
+		dir := filepath.Dir(disk)
 		want, err := readDisk(dir)
 		d, loadErr := loadDisk(dir)
 		if err != nil || loadErr != nil {

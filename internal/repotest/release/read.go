@@ -18,7 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// Stored files, relative to FilesDir.
+// Stored files, relative to snapshot.FilesDir.
 const (
 	RunDir       = "run"   // record, plan, event hashes and the recorded inputs of RecordedHost
 	MixedDir     = "mixed" // record and plan of a failed run with steps, assertions and compiled nodes
@@ -83,7 +83,9 @@ func Read(dir string) (Contents, error) {
 		{"launcher", launcherFile, readLauncher},
 		{"data folder", LiveDir, readDataFolder(LiveDir)},
 		{"sealed data folder", sealedDir, readDataFolder(sealedDir)},
-		{"backup", backupFile, readBackup},
+		{"backup", backupFile, readBackup(backupFile)},
+		{"data folder with founded spaces", foundedData, readDataFolder(foundedData)},
+		{"backup with founded spaces", foundedBackup, readBackup(foundedBackup)},
 		{"published release", publishDir, readPublished},
 		{"device profile", deviceFile, readDeviceProfile},
 		{"story", storyFile, readStory},
@@ -105,7 +107,7 @@ func Read(dir string) (Contents, error) {
 	return c, errors.Join(errs...)
 }
 
-// Has reports whether a release stored a file. dir is its FilesDir.
+// Has reports whether a release stored a file. dir is a copy of its files.
 func Has(dir, file string) bool {
 	_, err := os.Stat(filepath.Join(dir, file))
 	return !errors.Is(err, os.ErrNotExist)

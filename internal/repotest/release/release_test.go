@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/repotest/release/snapshot"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -18,6 +19,27 @@ func expectBreaks(t *testing.T, got []string, want ...string) {
 	t.Helper()
 	if !slices.Equal(got, want) {
 		t.Errorf("breaks:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+// copyFiles returns a copy of all files that a release has stored.
+func copyFiles(t *testing.T, release string) string {
+	t.Helper()
+	files := t.TempDir()
+	check(t, snapshot.CopyFiles(filepath.Join("testdata", release), files))
+	return files
+}
+
+// TestReleasesStoreNoCopies checks that no release stores a file that an earlier one has.
+func TestReleasesStoreNoCopies(t *testing.T) {
+	dirs, err := snapshot.Folders("testdata")
+	check(t, err)
+	for i, dir := range dirs {
+		duplicates, err := snapshot.Duplicates(dir, dirs[:i])
+		check(t, err)
+		for path, original := range sorted(duplicates) {
+			t.Errorf("%s/%s is a copy of %s: replace it by a line in %s", dir, path, original, snapshot.SameFile)
+		}
 	}
 }
 
@@ -71,15 +93,11 @@ func TestKeysOf(t *testing.T) {
 
 // TestPartialReadsAreBreaks damages stored files in ways that their readers accept without an error.
 func TestPartialReadsAreBreaks(t *testing.T) {
-	release := filepath.Join("testdata", "v0.1")
-	released, err := LoadContents(filepath.Join(release, ContentsFile))
+	released, err := LoadContents(filepath.Join("testdata", "v0.1", snapshot.ContentsFile))
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS(filepath.Join(release, FilesDir))); err != nil {
-		t.Fatal(err)
-	}
+	dir := copyFiles(t, "v0.1")
 	d, err := loadDisk(dir)
 	if err != nil {
 		t.Fatal(err)

@@ -30,7 +30,7 @@ type storedTeam struct {
 	Seed    []byte // of the founder's identity key
 	Channel []byte
 
-	dir string // the release's FilesDir
+	dir string // a copy of the release's files
 }
 
 func loadTeam(dir string) (*storedTeam, error) {

@@ -3,7 +3,6 @@ package release
 import (
 	"context"
 	"crypto/ed25519"
-	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -23,7 +22,7 @@ func TestReleaseTeams(t *testing.T) {
 		if r.Node < wire.V6 {
 			continue
 		}
-		team, err := loadTeam(filepath.Join("testdata", r.Name, FilesDir))
+		team, err := loadTeam(copyFiles(t, r.Name))
 		check(t, err)
 		exported, err := team.openExport()
 		check(t, err)
@@ -51,8 +50,7 @@ func check(t *testing.T, err error) {
 func checkTeamFolder(t *testing.T, team *storedTeam, space op.SpaceID, want teamCopy) {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
-	data := t.TempDir()
-	check(t, os.CopyFS(data, os.DirFS(filepath.Join(team.dir, teamData))))
+	data := filepath.Join(team.dir, teamData)
 	server, err := live.Start(live.Options{NodeOptions: live.NodeOptions{Data: data, UDP: "127.0.0.1:0"}, Listen: "127.0.0.1:0"})
 	check(t, err)
 	defer server.Close()

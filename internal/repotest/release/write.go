@@ -202,7 +202,10 @@ func Write(dir, root, binary, scratch string) error {
 			return err
 		}
 	}
-	return cmp.Or(writeKnown(dir), writeNode(dir), writeLauncher(dir), writeStory(dir), writePublished(dir), writeTranscript(dir), writeLuckAt(dir))
+	return cmp.Or(
+		writeKnown(dir), writeNode(dir), writeLauncher(dir), writeStory(dir), writePublished(dir), writeTranscript(dir), writeLuckAt(dir),
+		writeFounded(dir, binary, scratch),
+	)
 }
 
 // runCommand runs lgos-sim in a folder, and returns an error unless it exits with the given code.

@@ -10,6 +10,7 @@ const (
 	V04 = "v0.4" // the first with charter version 3
 	V05 = "v0.5" // it corrects the node of v0.4, and has the same node release
 	V06 = "v0.6" // the first with a directed search; it too has that node release
+	V07 = "v0.7" // the first with founded spaces; it too has that node release
 )
 
 // Release is a released commit.
@@ -28,6 +29,7 @@ func All() []Release {
 		{V04, "d6ac504", 6},
 		{V05, "f074e06", 6},
 		{V06, "3cf5c86", 6},
+		{V07, "1b6e11c", 6},
 	}
 }
 

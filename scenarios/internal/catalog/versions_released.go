@@ -20,7 +20,8 @@ const firstRelease = released.V01
 var thisBuild = strconv.Itoa(wire.Newest)
 
 // allReleases has a host for each release that takes part in a rollout of this build. For each node release, another host stays with
-// the last release that has it. So that all fit into 11 nodes, none stays with the first release, which oldRelease covers.
+// the last release that has it. So that all fit into 11 nodes, none stays with the first release, which oldRelease covers, or
+// with the newest, which the main job covers.
 // It covers VER-4.
 func allReleases() Scenario {
 	s := shortBase("all-releases", "The real nodes of all releases share a space with this build's. Their users chat, compute and work in the applications, through a partition, crashes and a rollout.")
@@ -31,7 +32,7 @@ func allReleases() Scenario {
 	releases := released.All()
 	for i, r := range releases {
 		name := strings.ReplaceAll(r.Name, ".", "-")
-		lastOfNodeRelease := r == released.Newest() || releases[i+1].Node != r.Node
+		lastOfNodeRelease := r != released.Newest() && releases[i+1].Node != r.Node
 		if lastOfNodeRelease && r.Name != firstRelease {
 			staying = append(staying, name)
 			s.Groups = append(s.Groups, Group{Name: name, Count: 1, Build: r.Name, Role: "member", Device: "laptop"})

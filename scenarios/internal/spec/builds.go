@@ -16,7 +16,7 @@ import (
 // maxLater limits the builds that a group lists for its later boots.
 const maxLater = 16
 
-// newestRelease is the word by which a file names the build of the newest release, such as v0.6.
+// newestRelease is the word by which a file names the build of the newest release, such as v0.7.
 const newestRelease = "newest-release"
 
 // resolveNewest replaces the words for the newest builds, so that a plan means the same in later releases.

@@ -1,6 +1,7 @@
-// Package api takes snapshots of a module's exported Go API and compares them with golang.org/x/exp/apidiff.
+// Package api takes a snapshot of the Go names that a module's manual shows, and compares it with the module's later source, by
+// golang.org/x/exp/apidiff.
 //
-// A snapshot is Go source: one package that declares every exported name of every importable package, so that op.Key of
+// A snapshot is Go source: one package that declares the names of all importable packages, so that op.Key of
 // node/op becomes Node_op__Key. It has two advantages over the export data that cmd/apidiff stores:
 //   - Every later Go release can read it.
 //   - apidiff accepts a type that moved and left an alias only within one package. Here the whole module is one package.
@@ -29,33 +30,61 @@ type Module struct {
 	loaded map[string]*types.Package // by import path
 }
 
-// Load reads the types of the module in dir from the Go build cache, along with the packages that the given snapshots import.
-func Load(dir string, snapshots ...[]byte) (*Module, error) {
+// Load reads the types of the module in dir from the Go build cache, along with the packages that the given sources import.
+func Load(dir string, sources ...[]byte) (*Module, error) {
 	patterns := []string{"./..."}
-	for _, s := range snapshots {
+	for _, s := range sources {
 		paths, err := importsOf(s)
 		if err != nil {
 			return nil, err
 		}
 		patterns = append(patterns, paths...)
 	}
-	mode := packages.NeedName | packages.NeedFiles | packages.NeedTypes | packages.NeedModule
-	list, err := packages.Load(&packages.Config{Dir: dir, Mode: mode}, patterns...)
+	list, err := loadPackages(dir, nil, patterns...)
 	if err != nil {
 		return nil, err
 	}
 	m := &Module{loaded: map[string]*types.Package{"unsafe": types.Unsafe}}
 	for _, p := range list {
-		for _, e := range p.Errors {
-			err = errors.Join(err, e)
-		}
 		m.remember(p.Types)
 		if p.Module == nil || !p.Module.Main || len(p.GoFiles) == 0 {
 			continue
 		}
 		m.path = p.Module.Path
-		if p.Name != "main" && !isInternal(p.PkgPath) {
-			m.public = append(m.public, p.Types)
+		if p.Name == "main" || isInternal(p.PkgPath) {
+			continue
+		}
+		if slices.ContainsFunc(p.IgnoredFiles, isForWASI) { // the package of agents, whose functions exist only there
+			forWASI, err := loadPackages(dir, wasi, p.PkgPath)
+			if err != nil {
+				return nil, err
+			}
+			p = forWASI[0]
+			m.loaded[p.PkgPath] = p.Types
+		}
+		m.public = append(m.public, p.Types)
+	}
+	if len(m.public) == 0 {
+		return nil, fmt.Errorf("%s has no importable package", dir)
+	}
+	slices.SortFunc(m.public, func(a, b *types.Package) int { return strings.Compare(a.Path(), b.Path()) })
+	return m, nil
+}
+
+// wasi is the environment in which Go compiles an agent.
+var wasi = []string{"GOOS=wasip1", "GOARCH=wasm"}
+
+func isForWASI(file string) bool { return strings.HasSuffix(file, "_wasip1.go") }
+
+func loadPackages(dir string, env []string, patterns ...string) ([]*packages.Package, error) {
+	mode := packages.NeedName | packages.NeedFiles | packages.NeedTypes | packages.NeedModule
+	list, err := packages.Load(&packages.Config{Dir: dir, Env: append(os.Environ(), env...), Mode: mode}, patterns...)
+	for _, p := range list {
+		for _, e := range p.Errors {
+			err = errors.Join(err, e)
+		}
+		if p.Module == nil || !p.Module.Main {
+			continue
 		}
 		// go test reuses a cached result unless a file that the test process itself looked at has changed. The go
 		// command that packages.Load starts does not count.
@@ -64,11 +93,7 @@ func Load(dir string, snapshots ...[]byte) (*Module, error) {
 			err = errors.Join(err, e)
 		}
 	}
-	if err == nil && len(m.public) == 0 {
-		err = fmt.Errorf("%s has no importable package", dir)
-	}
-	slices.SortFunc(m.public, func(a, b *types.Package) int { return strings.Compare(a.Path(), b.Path()) })
-	return m, err
+	return list, err
 }
 
 func (m *Module) remember(p *types.Package) {
@@ -83,8 +108,8 @@ func (m *Module) remember(p *types.Package) {
 
 func isInternal(path string) bool { return slices.Contains(strings.Split(path, "/"), "internal") }
 
-func importsOf(snapshot []byte) (paths []string, err error) {
-	file, err := parser.ParseFile(token.NewFileSet(), "snapshot", snapshot, parser.ImportsOnly)
+func importsOf(source []byte) (paths []string, err error) {
+	file, err := parser.ParseFile(token.NewFileSet(), "source", source, parser.ImportsOnly)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +127,7 @@ func (m *Module) Breaks(snapshot []byte) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	after, err := m.check("the current API", m.Snapshot())
+	after, err := m.check("the current API", m.flatten(m.exported(), everyMember))
 	if err != nil {
 		return nil, err
 	}

@@ -10,38 +10,40 @@ import (
 	"strings"
 )
 
-// packageMarker is declared for every importable package, so that a package without exported names is missed too.
-const packageMarker = "package"
-
 // flattener prints a module's API as one package.
 type flattener struct {
 	module  string
-	decls   map[string]string // source by flat name
-	imports map[string]string // local name by import path
-	sealing map[string]bool   // names of the unexported methods of exported interfaces
+	keeps   func(member types.Object) bool     // selects the fields of structs, and the methods of all but interfaces
+	aliases map[*types.TypeName][]types.Object // the importable names of internal types
+	decls   map[string]string                  // source by flat name
+	imports map[string]string                  // local name by import path
+	sealing map[string]bool                    // names of the unexported methods of exported interfaces
 }
 
-// Snapshot returns the module's exported API, with every type of the module that it refers to, as the source of one package.
-func (m *Module) Snapshot() []byte {
-	f := &flattener{module: m.path, decls: map[string]string{}, imports: map[string]string{}, sealing: map[string]bool{}}
-	var exported []types.Object
+func everyMember(types.Object) bool { return true }
+
+// exported returns the exported names of all importable packages.
+func (m *Module) exported() (all []types.Object) {
 	for _, p := range m.public {
-		marker := f.flatName(p, packageMarker, true)
-		f.decls[marker] = "const " + marker + " = true\n"
 		for _, name := range p.Scope().Names() {
 			if o := p.Scope().Lookup(name); o.Exported() {
-				exported = append(exported, o)
+				all = append(all, o)
 			}
 		}
 	}
-	for _, o := range exported {
-		if iface, ok := o.Type().Underlying().(*types.Interface); ok {
-			for method := range iface.Methods() {
-				f.sealing[method.Name()] = !method.Exported()
-			}
-		}
+	return all
+}
+
+// flatten returns the source of one package that declares some names, and every type of the module that they refer to.
+func (m *Module) flatten(names []types.Object, keeps func(member types.Object) bool) []byte {
+	f := &flattener{
+		module: m.path, keeps: keeps, aliases: map[*types.TypeName][]types.Object{},
+		decls: map[string]string{}, imports: map[string]string{}, sealing: map[string]bool{},
 	}
-	for _, o := range exported {
+	for _, o := range m.exported() {
+		f.survey(o)
+	}
+	for _, o := range names {
 		f.declare(o)
 	}
 	var b strings.Builder
@@ -54,6 +56,20 @@ func (m *Module) Snapshot() []byte {
 		b.WriteString(f.decls[name])
 	}
 	return []byte(b.String())
+}
+
+// survey notes what an exported name means for the declarations of other types.
+func (f *flattener) survey(o types.Object) {
+	if iface, ok := o.Type().Underlying().(*types.Interface); ok {
+		for method := range iface.Methods() {
+			f.sealing[method.Name()] = !method.Exported()
+		}
+	}
+	_, isType := o.(*types.TypeName)
+	named, isNamed := types.Unalias(o.Type()).(*types.Named)
+	if isType && isNamed && named.Obj().Pkg() != nil && isInternal(named.Obj().Pkg().Path()) {
+		f.aliases[named.Obj()] = append(f.aliases[named.Obj()], o)
+	}
 }
 
 var (
@@ -78,9 +94,6 @@ func unflatten(message string) string {
 	return flatNames.ReplaceAllStringFunc(message, func(flat string) string {
 		folder, name, _ := strings.Cut(flat, "__")
 		folder = strings.ReplaceAll(strings.ToLower(folder), "_", "/")
-		if name == packageMarker {
-			return "package " + folder
-		}
 		return folder + "." + name
 	})
 }
@@ -108,6 +121,9 @@ func (f *flattener) declare(o types.Object) string {
 		} else {
 			text = f.defined(name, o.Type().(*types.Named))
 		}
+		for _, alias := range f.aliases[o] {
+			f.declare(alias)
+		}
 	}
 	f.decls[name] = text
 	return name
@@ -128,7 +144,7 @@ func (f *flattener) constant(c *types.Const) string {
 	return " = " + value
 }
 
-// defined prints a defined type with its whole method set, promoted methods included.
+// defined prints a defined type with the methods that it keeps, promoted ones included.
 func (f *flattener) defined(name string, t *types.Named) string {
 	params, args := f.typeParams(t.TypeParams())
 	var b strings.Builder
@@ -140,7 +156,8 @@ func (f *flattener) defined(name string, t *types.Named) string {
 	ofValue := types.NewMethodSet(t)
 	for selection := range types.NewMethodSet(types.NewPointer(t)).Methods() {
 		method := selection.Obj().(*types.Func)
-		if !method.Exported() && !f.sealing[method.Name()] {
+		isKept := method.Exported() && f.keeps(method.Origin())
+		if !isKept && !f.sealing[method.Name()] {
 			continue
 		}
 		receiver := name + args
@@ -152,15 +169,18 @@ func (f *flattener) defined(name string, t *types.Named) string {
 	return b.String()
 }
 
-// structure prints what other packages can see of a struct: its exported fields, the fields that embedding promotes, and
+// structure prints what other packages can see of a struct: the exported fields that it keeps, promoted ones included, and
 // whether it is comparable. An embedded field is printed as a named one, because flattening would change its name.
 func (f *flattener) structure(name, params, args string, t *types.Named, s *types.Struct) string {
 	var own, promoted strings.Builder
 	for _, field := range fieldNames(s, map[*types.Struct]bool{}) {
 		o, path, _ := types.LookupFieldOrMethod(t, true, nil, field)
-		if v, ok := o.(*types.Var); ok && len(path) == 1 {
+		v, isField := o.(*types.Var)
+		switch {
+		case !isField || !f.keeps(v.Origin()):
+		case len(path) == 1:
 			fmt.Fprintf(&own, "\t%s %s\n", field, f.typ(v.Type()))
-		} else if ok {
+		default:
 			fmt.Fprintf(&promoted, "\t%s %s\n", field, f.typ(v.Type()))
 		}
 	}

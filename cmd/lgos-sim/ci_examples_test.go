@@ -36,7 +36,10 @@ func TestCIExamples(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if old := regexp.MustCompile(`actions/[\w-]+@v[1-5]\b`).Find(b); old != nil {
+			if strings.Contains(string(b), "go-version-file:") {
+				t.Error("setup-go would install the exact version in go.mod, without later fixes; use go-version")
+			}
+			if old := regexp.MustCompile(`actions/[\w/-]+@v[1-5]\b`).Find(b); old != nil {
 				t.Errorf("%s may name Node.js 20, which GitHub has retired; use version 6 or later", old)
 			}
 			if !strings.Contains(string(b), "GOFLAGS: "+fastFlags(t)) {

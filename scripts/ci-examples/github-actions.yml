@@ -13,16 +13,17 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 2 # a pull request is checked out as a merge, whose first parent is its base
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
+          go-version: "1.27" # not go-version-file, which installs the exact version in go.mod, without later fixes
+          check-latest: true
       - name: Build
         run: go build -o bin/lgos-sim ./cmd/lgos-sim
       - name: Restore the corpus, which says which runs reach which functions
-        uses: actions/cache/restore@v5
+        uses: actions/cache/restore@v6
         with:
           path: lgos-sim-corpus
           key: lgos-sim-corpus-${{ github.run_id }}
@@ -35,13 +36,13 @@ jobs:
         run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --seed "$GITHUB_RUN_NUMBER" --corpus lgos-sim-corpus --known scripts/ci-examples/known-failures.yaml --out lgos-sim-ci
       - name: Save the night's corpus
         if: always() && github.event_name == 'schedule'
-        uses: actions/cache/save@v5
+        uses: actions/cache/save@v6
         with:
           path: lgos-sim-corpus
           key: lgos-sim-corpus-${{ github.run_id }}
       - name: Upload report.html and the shrunk plans
         if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: lgos-sim-ci
           path: lgos-sim-ci
@@ -50,19 +51,20 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 2
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
+          go-version: "1.27"
+          check-latest: true
       - name: Build
         run: go build -o bin/lgos-sim ./cmd/lgos-sim
       - name: Refuse longer delays and more bytes
         run: bin/lgos-sim ci --strict --budget 15m --commit "$GITHUB_SHA" --performance only --compare HEAD~1 --fail-slower 25% --out lgos-sim-ci
       - name: Upload the comparison
         if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: lgos-sim-performance
           path: lgos-sim-ci

@@ -21,8 +21,8 @@ jobs:
     env:
       SHARD: ${{ matrix.shard }}
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           check-latest: true
@@ -45,7 +45,7 @@ jobs:
         run: lgos-sim sweep scenarios --strict --for 1h --seed "$GITHUB_RUN_NUMBER$SHARD" --out lgos-sim-results
       - name: Upload report.html and the failing plans
         if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: lgos-sim-results-${{ matrix.shard }}
           path: lgos-sim-results
@@ -54,8 +54,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: "1.27"
           check-latest: true
@@ -77,7 +77,7 @@ jobs:
           lgos-sim bench engine --load nodes --hosts 100 --rounds 10 --compare "$RUNNER_TEMP/before" --fail-slower 10%
       - name: Upload the comparison
         if: always()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: lgos-sim-update
           path: lgos-sim-update

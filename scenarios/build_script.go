@@ -66,8 +66,12 @@ func (b *builder) stepScripts() ([]sim.Script, error) {
 	if err := script.Validate(env, s.Steps, s.Assert); err != nil {
 		return nil, err
 	}
-	s.Assert = script.Pin(s.Assert, s.Steps)
-	return script.Scripts(env, s.Steps)
+	steps, assertions, err := script.Place(env, s.Steps, s.Assert)
+	if err != nil {
+		return nil, err
+	}
+	s.Assert = script.Pin(assertions, steps)
+	return script.Scripts(env, steps)
 }
 
 // planScript adds to a plan the clients that assertions need, and the fault windows of steps.

@@ -57,6 +57,8 @@ func NewRun(env *Env, plan *sim.Plan, assertions []Assertion) (*Run, error) {
 	if err := Validate(&planned, steps, assertions); err != nil {
 		return nil, err
 	}
+	// A plan of v0.7 or earlier leaves out the spaces of its assertions. It may also have conflicts, and must run all the same.
+	_, assertions, _ = Place(env, steps, assertions)
 	r.due = slices.SortedStableFunc(slices.Values(r.clients), func(a, b *client) int { return cmp.Compare(a.At, b.At) })
 	for i, a := range Named(assertions) {
 		x, err := r.newAssertion(a, steps, plan.End)

@@ -18,10 +18,10 @@ type Step struct {
 	By        string         `yaml:"by"`                  // the host that makes it, as a group of one host or a host number; required, except by heal
 	Do        string         `yaml:"do"`                  // the request's name, or crash, restart, cut or heal; required
 	With      map[string]any `yaml:"with,omitempty"`      // the request's fields; $name stands for the result of an earlier step
-	Space     string         `yaml:"space,omitempty"`     // the space that it is made in; empty means the host's first
+	Space     string         `yaml:"space,omitempty"`     // the space that it is made in; empty means that of its names, or else the host's first
 	As        string         `yaml:"as,omitempty"`        // a name for its result, which later steps and assertions use as $name
 	Reply     []string       `yaml:"reply,omitempty"`     // the statuses or denial codes of which one must come, or failed or any; empty means success
-	Unchecked bool           `yaml:"unchecked,omitempty"` // send the request even if its name or its fields are invalid
+	Unchecked bool           `yaml:"unchecked,omitempty"` // send the request even if its name or its fields are invalid, or it uses a name of another space
 	Line      int            `yaml:"line,omitempty"`      // its line in the scenario's file, which is filled in when the file is read
 }
 
@@ -35,7 +35,7 @@ type Assertion struct {
 	Never      string        `yaml:"never,omitempty"`      // the period in which no host, item or listed word may match
 	Sometimes  string        `yaml:"sometimes,omitempty"`  // the period in which it must hold at least once, on at least one of its hosts
 	Groups     []string      `yaml:"groups,omitempty"`     // the groups or host numbers on which it must hold, or whose metric it reads; empty means all honest hosts
-	Space      string        `yaml:"space,omitempty"`      // the space that it reads; empty means the first that its hosts replicate
+	Space      string        `yaml:"space,omitempty"`      // the space that it reads; empty means that of its names, or else the first that its hosts replicate
 	Invariant  bool          `yaml:"invariant,omitempty"`  // it must hold whatever the faults and the size, so it also counts when ci or sweep varies them
 	MaxNodes   int           `yaml:"max_nodes,omitempty"`  // it is left out of runs with more nodes; 0 means no limit
 

@@ -82,6 +82,7 @@ func (t *Transcript) Steps(env *Env, plan *sim.Plan) (steps []Step, omitted int)
 	}
 	slices.SortStableFunc(steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
 	markInvalid(env, steps)
+	markMisplaced(env, steps)
 	return steps, omitted
 }
 

@@ -67,6 +67,8 @@ type builder struct {
 	external   *externalRun        // nil without programs, or until the run is equipped
 	clientLogs []*clientlog.Log    // of the clients that have been created
 
+	denials map[string]map[string]int // what a denialMonitor has counted; nil until the run has ended
+
 	distribution *distribution // nil without a rollout
 	rehearsal    *sim.Ledger   // nil unless the plan has triggers, and has been rehearsed
 

@@ -9,19 +9,19 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// unmetClaim returns a ledger count that a workload claims to raise and that stayed 0, or "". Like a fault without effect,
-// such a workload tests nothing.
-func (b *builder) unmetClaim(l *sim.Ledger) string {
+// unmetClaim returns a ledger count that a workload claims to raise and that stayed 0, or "", and that workload's kind. Like a
+// fault without effect, such a workload tests nothing.
+func (b *builder) unmetClaim(l *sim.Ledger) (claim, kind string) {
 	for _, w := range b.scenario.Work {
 		if c, ok := w.Spec.(workload.Claimer); ok {
 			for _, claim := range c.Claims() {
 				if l.Counts[claim] == 0 {
-					return claim
+					return claim, w.Kind()
 				}
 			}
 		}
 	}
-	return ""
+	return "", ""
 }
 
 // inactiveStrategies returns the Byzantine strategies that make a run invalid: like a fault without effect, they tested

@@ -106,7 +106,7 @@ func (b *builder) outcome(res *sim.Result, verdicts []results.Verdict) (o result
 	if kinds := b.inactiveStrategies(res.Ledger); len(kinds) > 0 && res.Cut == "" && res.Outcome < sim.Invalid {
 		return results.Invalid, inactiveReason(kinds[0]), results.Problem{Code: "idle-byzantine", Subject: kinds[0]}
 	}
-	if claim := b.unmetClaim(res.Ledger); claim != "" && res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) {
+	if claim, _ := b.unmetClaim(res.Ledger); claim != "" && res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) {
 		return results.Invalid, unmetReason(claim), results.Problem{Code: "unmet-workload", Subject: claim}
 	}
 	if res.Cut == "" && (res.Outcome == sim.Pass || res.Outcome == sim.Vacuous) && b.tooSequential(res.Ledger) {
@@ -208,7 +208,18 @@ func ledger(l *sim.Ledger) []results.Count {
 	for _, c := range l.Lies {
 		out = append(out, results.Count{Name: "lies told: " + c.Kind, N: uint64(c.Told)}, results.Count{Name: "lies delivered: " + c.Kind, N: uint64(c.Delivered)})
 	}
-	return append(out, counts(l.Counts)...)
+	return append(out, counts(withAllTasksAnswered(l.Counts))...)
+}
+
+// withAllTasksAnswered makes the plain name cover both kinds of task. The ledger keeps them apart, since each is a workload's claim.
+func withAllTasksAnswered(counts map[string]int64) map[string]int64 {
+	private := counts["private tasks done"]
+	if private == 0 {
+		return counts
+	}
+	counts = maps.Clone(counts)
+	counts["tasks answered"] += private
+	return counts
 }
 
 func traffic(l *sim.Ledger) []results.Traffic {

@@ -30,6 +30,9 @@ func (b *builder) idleParts(res *sim.Result, verdicts []results.Verdict) (idle [
 			add(results.IdleScript, v.Checker, v.Why, remedy.Script)
 		default:
 			cause, fix := remedy.Checker(v.Checker)
+			if reason := b.untestedBy(v.Checker); reason != "" {
+				cause = reason
+			}
 			if cause != "" {
 				cause = "nothing to check: " + cause
 			}
@@ -50,14 +53,24 @@ func (b *builder) idleParts(res *sim.Result, verdicts []results.Verdict) (idle [
 		cause, fix := remedy.Strategy(kind)
 		add(results.IdleByzantine, kind, inactiveReason(kind)+": it acts "+cause, fix)
 	}
-	if claim := b.unmetClaim(res.Ledger); claim != "" {
-		cause, fix := remedy.Claim(claim, res.Ledger.Counts)
+	if claim, kind := b.unmetClaim(res.Ledger); claim != "" {
+		cause, fix := remedy.Claim(claim, res.Ledger.Counts, b.mostFrequentDenial(kind))
 		add(results.IdleWorkload, claim, strings.TrimSuffix(unmetReason(claim)+"; "+cause, "; "), fix)
 	}
 	if b.tooSequential(res.Ledger) {
 		add(results.IdleWorkload, "concurrent merges", b.concurrencySummary(res.Ledger), remedy.Trace)
 	}
 	return idle
+}
+
+// untestedBy returns a checker's own account of what the run did not test, or "".
+func (b *builder) untestedBy(checker string) string {
+	for _, c := range b.config.Checkers {
+		if source, ok := c.(interface{ Untested() string }); ok && c.Name() == checker {
+			return source.Untested()
+		}
+	}
+	return ""
 }
 
 func inactiveReason(strategy string) string {

@@ -27,20 +27,22 @@ func (u *undeclaredRequest) String() string {
 		u.client.Kind, u.client.Host, u.request, u.at, u.lacks)
 }
 
-// simulateWithDeclarations is simulate, and also compares the clients' requests with their declarations.
+// simulateWithDeclarations is simulate, and also compares the clients' requests with their declarations, and counts their
+// denials.
 func (b *builder) simulateWithDeclarations(c sim.Config) (*sim.World, *sim.Result, error) {
 	if b.truth.External || len(c.Checkers) == 0 { // no checker depends on them
 		return b.simulate(c)
 	}
 	monitor := &declarationMonitor{scripts: c.Plan.Scripts, declarations: b.declarations}
-	c.Checkers = append(slices.Clip(c.Checkers), monitor)
+	denials := newDenialMonitor(c.Plan.Scripts)
+	c.Checkers = append(slices.Clip(c.Checkers), monitor, denials)
 	w, res, err := b.simulate(c)
 	if err != nil {
 		return nil, nil, err
 	}
-	res.Verdicts = slices.DeleteFunc(res.Verdicts, func(v sim.Verdict) bool { return v.Checker == monitor.Name() })
-	if res.Problem.Code != sim.Hung { // else the stuck run may still be using the monitor
-		b.undeclared = monitor.first
+	res.Verdicts = slices.DeleteFunc(res.Verdicts, func(v sim.Verdict) bool { return v.Checker == monitor.Name() || v.Checker == denials.Name() })
+	if res.Problem.Code != sim.Hung { // else the stuck run may still be using the monitors
+		b.undeclared, b.denials = monitor.first, denials.byKind
 	}
 	return w, res, nil
 }

@@ -24,13 +24,17 @@ func vacuityWaiver(s *Scenario, v sim.Verdict) string {
 }
 
 // waiverOf is vacuityWaiver, and also waives durability in a run that is too small for it, unless the scenario asks for it.
-// It waives history in a story of external nodes, and the checkers that only the abilities of an extension's clients call for.
+// It waives the checkers of a mesh that the scenario lacks, history in a story of external nodes,
+// and the checkers that only the abilities of an extension's clients call for.
 func (b *builder) waiverOf(v sim.Verdict) string {
 	s := &b.scenario
 	why := vacuityWaiver(s, v)
 	asked := len(s.Steps) == 0 && (s.Durable > 0 || len(s.Placements) > 0)
 	if why == "" && v.Checker == "durability" && v.Outcome == sim.Vacuous && !asked {
 		return b.tooFewReplicas()
+	}
+	if why == "" && v.Outcome == sim.Vacuous && (v.Checker == "overlay" || v.Checker == "conservation") && b.hasOnlyLeaves() {
+		return "the scenario has no mesh, since at most one host of each space is not a leaf"
 	}
 	if why == "" && v.Checker == "history" && v.Outcome == sim.Vacuous && b.isExternalStory() {
 		return "the scenario has no workload history"
@@ -58,6 +62,24 @@ func (b *builder) tooFewReplicas() string {
 		return ""
 	}
 	return fmt.Sprintf("a write is durable on %d hosts (node.receipts is %d), and no space has over %d", receipts+1, receipts, most)
+}
+
+// hasOnlyLeaves reports whether the scenario has leaves, and no two other honest hosts that could be neighbours.
+func (b *builder) hasOnlyLeaves() bool {
+	inMesh := make([]int, len(b.layout.spaces))
+	hasLeaves := false
+	for _, h := range b.layout.hosts {
+		switch {
+		case spec.Nodeless(h.group) || h.group.Liar != nil:
+		case h.group.Leaf && spec.WhyNeverLeaf(&b.scenario, *h.group) == "":
+			hasLeaves = true
+		default:
+			for _, k := range h.spaces {
+				inMesh[k]++
+			}
+		}
+	}
+	return hasLeaves && slices.Max(inMesh) < 2
 }
 
 // waivable is a checker whose conformance properties can be waived.

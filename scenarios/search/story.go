@@ -135,6 +135,7 @@ func (w *storyWriter) transcribe(p *scenarios.PlanFile) (omitted int, err error)
 	}
 	s = w.cast.apply(s)
 	s.NodeRange = nil
+	spec.DropKeysOfLaterReleases(&s)  // the hosts that knew them may be absent
 	s.Assert = script.Named(s.Assert) // their lines, after which they are named, differ in the story
 	if spec.External(&s) {
 		s.Node.Kernel = 0 // a plan has one, and a file gets a warning for it

@@ -29,6 +29,7 @@ type Checker struct {
 
 	replies       map[uint64]reply // the first to each request
 	rightsChanged map[decode.Key]bool
+	untested      string // set by Verdict
 
 	// MayExceedQuota reports whether a quota may have invalidated the write of a request. It is nil for systems without quotas.
 	MayExceedQuota func(host sim.HostID, request uint64) bool
@@ -85,7 +86,7 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 		c.checkObject(o, logs, end)
 	}
 	c.checkProgress(logs, end)
-	untested := c.checkSuccess(logs, end)
+	c.untested = c.checkSuccess(logs, end)
 	c.measureDelays(objects, end.View)
 	operations := 0
 	for _, log := range logs {
@@ -93,14 +94,17 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 	}
 	counts := report.Counts(operations, "operations", len(logs), "clients", len(objects), "objects")
 	if !slices.ContainsFunc(logs, hasAcknowledgedWrite) {
-		untested = "no write was acknowledged" // reads of nothing agree on any system
+		c.untested = "no write was acknowledged" // reads of nothing agree on any system
 	}
-	if untested != "" {
+	if c.untested != "" {
 		c.Checked = 0
-		counts = untested + "; " + counts
+		counts = c.untested + "; " + counts
 	}
 	return c.Build(end, counts+"; promised: "+strings.Join(c.truth.Promises, ", "))
 }
+
+// Untested returns the writes whose lack makes the verdict vacuous, or "".
+func (c *Checker) Untested() string { return c.untested }
 
 func (c *Checker) mayExceedQuota(w *clientlog.Op) bool {
 	return c.MayExceedQuota != nil && c.MayExceedQuota(w.Host, w.Request)

@@ -6,28 +6,28 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // A correct node may deny any request: as a follower, without a quorum, or on a conflict. So a kind of write that never
-// succeeded counts only at hosts that had acknowledged another, and only if chance does not explain it. Reads need no such
-// check, since the final ones must succeed.
+// succeeded is a violation only at hosts that had acknowledged another, and only if chance does not explain it. Otherwise it
+// was not tested, which is no pass either. Reads need no such check, since the final ones must succeed.
 const (
 	recovery = 35 * time.Second // after a fault: a peer's crash may take 30 s to show
 
 	minCalmFailures = 3
 	maxCalmChance   = 1.0 / 200
-	maxFaultyChance = 1e-6 // lower, since faults make failures come in bursts
 )
 
-// checkSuccess checks that each kind of write to external nodes succeeded at least once. If one never did, but faults may be
-// the reason, it returns why the run proves too little. The denials of LGOS nodes have their own checkers.
+// checkSuccess checks that each kind of write to external nodes succeeded at least once. If one never did, but faults or chance
+// may be the reason, it returns why the run proves too little. The denials of LGOS nodes have their own checkers.
 func (c *Checker) checkSuccess(logs []*clientlog.Log, end sim.End) (untested string) {
 	if !c.truth.External || end.Cut != "" {
 		return ""
 	}
-	writes := writesAtServingHosts(logs)
-	calm := slices.DeleteFunc(slices.Clone(writes), func(op *clientlog.Op) bool {
+	writes := writesOf(logs)
+	calm := slices.DeleteFunc(atServingHosts(writes), func(op *clientlog.Op) bool {
 		return op.Outcome == clientlog.Unanswered || c.truth.Disturbed(op.Call-recovery, op.Return)
 	})
 	p := c.props.progress
@@ -37,39 +37,45 @@ func (c *Checker) checkSuccess(logs []*clientlog.Log, end sim.End) (untested str
 			continue
 		}
 		denied, calmChance := failuresOf(action, calm)
-		failed, chance := failuresOf(action, writes)
+		failed, _ := failuresOf(action, writes)
 		switch {
 		case len(denied) >= minCalmFailures && calmChance < maxCalmChance:
 			c.check(p)
 			p.Fail(c.at(denied[0]), "no %s ever succeeded: %d were denied without a fault, by hosts that acknowledged other writes, such as %s on %s",
 				action, len(denied), describe(denied[0]), denied[0].Object.Key)
-		case chance < maxFaultyChance && p.promised:
-			untested = fmt.Sprintf("no %s succeeded in %d tries", action, len(failed))
 		case len(failed) > 0:
 			p.Skip(skipFewTries)
+			if p.promised {
+				untested = fmt.Sprintf("no %s succeeded in %s", action, plural.Count(len(failed), "attempt"))
+			}
 		}
 	}
 	return untested
 }
 
-// writesAtServingHosts returns the acknowledged writes, and the others that were called after their host's first one.
-func writesAtServingHosts(logs []*clientlog.Log) (writes []*clientlog.Op) {
+// writesOf returns all writes of the clients.
+func writesOf(logs []*clientlog.Log) (writes []*clientlog.Op) {
 	for _, log := range logs {
 		writes = append(writes, log.Ops...)
 		if log.Probe != nil {
 			writes = append(writes, log.Probe)
 		}
 	}
+	return slices.DeleteFunc(writes, func(op *clientlog.Op) bool { return op.Action == clientlog.Read })
+}
+
+// atServingHosts returns the acknowledged writes, and the others that were called after their host's first one.
+func atServingHosts(writes []*clientlog.Op) []*clientlog.Op {
 	since := map[sim.HostID]time.Duration{}
 	for _, op := range writes {
 		if first, serves := since[op.Host]; isAcknowledgedWrite(op) && (!serves || op.Return < first) {
 			since[op.Host] = op.Return
 		}
 	}
-	return slices.DeleteFunc(writes, func(op *clientlog.Op) bool {
+	return slices.DeleteFunc(slices.Clone(writes), func(op *clientlog.Op) bool {
 		first, serves := since[op.Host]
 		tooEarly := op.Outcome != clientlog.Answered && op.Call < first
-		return op.Action == clientlog.Read || !serves || tooEarly
+		return !serves || tooEarly
 	})
 }
 

@@ -138,7 +138,7 @@ func TestEachKindOfWriteMustSucceed(t *testing.T) {
 	const (
 		long   = "work: [{kind: history, type: set, operations: 120}]\n"
 		short  = "work: [{kind: history, type: set, operations: 30}]\n"
-		tiny   = "work: [{kind: history, type: set, operations: 12}]\n"
+		tiny   = "work: [{kind: history, type: set, operations: 20}]\n"
 		mixed  = "work: [{kind: history, type: set}, {kind: history, type: counter}]\n"
 		faults = "faults: [{kind: tab-crash, hosts: '1', begin: 1s, end: 2s, restart: 50ms}]"
 	)
@@ -151,16 +151,17 @@ func TestEachKindOfWriteMustSucceed(t *testing.T) {
 		{"cannot-count", mixed, results.Fail, "no increment ever succeeded"},
 		{"only-grows", long + faults, results.Vacuous, "no remove succeeded"},
 		{"only-grows", long + "promises: [convergence]", results.Pass, ""},
-		{"only-grows", short + faults, results.Pass, ""},
-		{"only-grows", tiny, results.Pass, ""},
+		{"only-grows", short + faults, results.Vacuous, "no remove succeeded"},
+		{"only-grows", tiny, results.Vacuous, "no remove succeeded"},
+		{"cannot-count", mixed + faults, results.Vacuous, "no increment succeeded"},
 		{"has-leader", short, results.Pass, ""},
 		{"busy", short, results.Pass, ""},
 	} {
 		s, with := faulty(t, c.node, "set"), parse(t, "nodes: 3\nduration: 8s\ngroups: [{name: peers, command: [x]}]\n"+c.scenario)
 		s.Work, s.Faults, s.Promises = with.Work, with.Faults, with.Promises
 		r := &run(t, s, scenarios.Settings{}).Record
-		if r.Outcome != c.want || !strings.Contains(r.Why, c.why) {
-			t.Errorf("%s with %s\n%s: %s; want %s: %s", c.node, c.scenario, r.Outcome, r.Why, c.want, c.why)
+		if why := r.Grade().Why; r.Outcome != c.want || !strings.Contains(why, c.why) {
+			t.Errorf("%s with %s\n%s: %s; want %s: %s", c.node, c.scenario, r.Outcome, why, c.want, c.why)
 		}
 	}
 }

@@ -89,8 +89,9 @@ func checkers() []entry {
 		{names("rollout"), "no launcher booted a release or stored a manifest", "give the rollout a group of honest hosts"},
 		{names("agents"), "no agent was started",
 			"let a group with a device and a role run the agents, and lengthen duration: runs start from 6s"},
-		{names("history"), "no client read an object that had been written, or one kind of write never succeeded",
-			"give the workload history more operations, time without faults, and a type that the nodes support"},
+		{names("history"), "no client read an object that had been written",
+			"give the workload history more operations, time without faults, and a type that the nodes support; " +
+				"if they lack a kind of write by design, leave progress out of promises"},
 		{names("intent"), "no user was shown a document that a client had created", "give the workload coediting more operations, and no changes of rights"},
 		{names("kept"), "no saved text was left with a reader", "let clients write in an application, on enough hosts for that to become durable"},
 		{names("secret"), "no text had an audience", "let clients write in a closed room or a sealed space, or answer an assignment"},

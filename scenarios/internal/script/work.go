@@ -82,3 +82,17 @@ func (r *Run) finalClient(c *client) *client {
 	}
 	return c
 }
+
+// DevicesOf returns the device profiles to which a step limits its task, as far as it names them in plain words.
+func DevicesOf(s Step) (profiles []string) {
+	if !SubmitsPrivateTask(requestNamed(s.Do).Name) || s.Unchecked || expectsInvalid(&s) {
+		return nil
+	}
+	written, _ := normalize(fieldIn(s.With, "devices"), 0)
+	for _, item := range asList(written) {
+		if name, isText := item.(string); isText && !strings.HasPrefix(name, "$") {
+			profiles = append(profiles, name)
+		}
+	}
+	return profiles
+}

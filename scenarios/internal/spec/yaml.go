@@ -36,6 +36,8 @@ func Read(file string, b []byte, x Extensions, dryRun func(Scenario) error) (Sce
 	}
 	complete(&s, doc, b)
 	warnOfIgnored(&s, doc)
+	warnOfOldReleases(&s, doc)
+	warnOfUnknownDevices(&s, doc)
 	warnOfDeadNetwork(&s, doc)
 	err := errors.Join(Validate(&s), checkNamesAreOneLine(&s), checkGroupNames(&s), checkScript(&s))
 	if len(s.Work)+len(s.Steps) == 0 {

@@ -48,3 +48,12 @@ assert: [{metric: wrong results accepted, equals: 0}]`)
 	requireMatch(t, text, `accepts the result of Byzantine host \d`)
 	requireMatch(t, text, `output host \d accepted a wrong output of prefixsum.u32 .* in \d+ of \d+ numbers: \[\d+\] is \d+, not \d+`)
 }
+
+func TestABoundOnWrongResultsAlsoExplainsAPublicTask(t *testing.T) {
+	p := planOf(t, `
+duration: 8s
+groups: [{name: ann, count: 1, role: owner}, {name: bad, count: 2, role: member, device: laptop, liar: {kind: colluder}}]
+work: [{kind: compute, givers: [ann], lenders: [bad], tasks: 1, kernels: [prefixsum.u32]}]
+assert: [{metric: wrong acceptances, equals: 0}]`)
+	requireMatch(t, explanation(t, p, Options{Checker: "assertions"}), `output .*had a wrong output of kernel prefixsum.u32`)
+}

@@ -19,7 +19,7 @@ func (x *explainer) findWrongResult(v *results.Verdict) (*results.Verdict, error
 	violation := v.FirstViolation()
 	countsWrongResults := func(a scenarios.Assertion) bool {
 		isViolated := violation.Property == script.AssertionsChecker+"/"+a.Name
-		return isViolated && strings.HasPrefix(strings.TrimPrefix(a.Metric, "compute/"), "wrong results ")
+		return isViolated && strings.HasPrefix(strings.TrimPrefix(a.Metric, "compute/"), "wrong ")
 	}
 	if violation.Gap < 0 || !slices.ContainsFunc(script.Named(x.plan.Scenario.Assert), countsWrongResults) {
 		return nil, nil
@@ -33,7 +33,8 @@ func (x *explainer) findWrongResult(v *results.Verdict) (*results.Verdict, error
 	if err != nil {
 		return nil, err
 	}
-	return cmp.Or(failure(&o.Record, "compute/task-correct-result"), failure(&o.Record, "compute/task-refereed-result")), nil
+	r := &o.Record
+	return cmp.Or(failure(r, "compute/task-correct-result"), failure(r, "compute/task-refereed-result"), failure(r, "compute/correct-result")), nil
 }
 
 // describeWrongResult returns the conclusion about a verdict of findWrongResult.

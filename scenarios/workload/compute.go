@@ -173,6 +173,8 @@ type computeClient struct {
 	most            int // jobs at a time; 0 leaves that to the node
 	on, once        bool
 	commitReveal    bool
+
+	open []uint64 // the requests whose task has no result yet, which mostly comes after the reply durable
 }
 
 func newComputeClient(a args) (sim.Person, error) {
@@ -210,7 +212,9 @@ func (c *computeClient) Wake(_ step.Now, h *sim.Hands) {
 			if c.commitReveal {
 				task["commit_reveal"] = true
 			}
-			c.ask(h, "submit_task", task)
+			if id, issued := c.ask(h, "submit_task", task); issued {
+				c.open = append(c.open, id)
+			}
 			continue
 		}
 		c.on = !c.on
@@ -221,7 +225,9 @@ func (c *computeClient) Wake(_ step.Now, h *sim.Hands) {
 }
 
 func (c *computeClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
-	if do := c.answered(r); do == "submit_task" && r.Status == step.Shown {
+	c.answered(r)
+	if i := slices.Index(c.open, r.Request); i >= 0 && r.Status == step.Shown {
+		c.open = slices.Delete(c.open, i, i+1)
 		h.Count("tasks answered", 1)
 	}
 }

@@ -87,7 +87,7 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 		p.correctResult.FailUnless(excuse, at(), "acceptance %s by host %d had a wrong output of kernel %s: %s",
 			o, o.Host, ta.Kernel, describeWrongOutput(ta.Kernel, ref.out, a.Output, 0))
 	}
-	return t.ID, excuse != nil
+	return t.ID, false
 }
 
 // trustsByzantineWorker reports whether a task's client waived verification, and no honest worker gave any of the cited results.

@@ -275,15 +275,13 @@ func (c *Checker) Verdict(end sim.End) sim.Verdict {
 			liveness.SkipN(skipCutShort, tasks)
 		}
 	}
-	c.Metric("tasks of honest requesters", float64(tasks), "")
-	c.Metric("tasks settled", float64(len(settled)), "")
-	c.Metric("tasks judged without an answer", float64(c.open), "")
-	c.Metric("wrong acceptances", float64(wrong), "")
-	c.Metric("tasks taken", float64(c.taken), "")
-	c.Metric("tasks taken beside another", float64(c.concurrent), "")
-	c.Metric("results by honest workers", float64(c.results), "")
-	c.Metric("acceptances of liars", float64(byzantine), "")
 	privateTasks, summary := c.private.finish(end)
+	c.addTaskMetrics(taskCounts{
+		submitted: tasks, settled: len(settled), wrongAccepted: wrong, wrongStanding: wrong,
+		taken: c.taken, concurrent: c.concurrent, results: c.results,
+	}, c.private.totals)
+	c.Metric("tasks judged without an answer", float64(c.open), "")
+	c.Metric("acceptances of liars", float64(byzantine), "")
 	c.Percentiles("time to settle", c.settleTimes, tasks+privateTasks)
 	if tasks == 0 && privateTasks > 0 {
 		return c.Build(end, summary)

@@ -48,6 +48,7 @@ type privateTasks struct {
 	unsampled int // further starts, beyond maxLinkedStarts
 
 	// Metrics.
+	totals       taskCounts
 	timing       timing
 	executions   float64 // in whole tasks
 	mostRounds   int
@@ -338,12 +339,12 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 		convicted[c.identity] = true
 	}
 	v.Checked += len(v.order)
+	v.totals.submitted, v.totals.settled = len(v.order), settled
+	v.totals.wrongAccepted, v.totals.wrongStanding = accepted, standing
 	v.Metric("private tasks", float64(len(v.order)), "")
 	v.Metric("private tasks settled", float64(settled), "")
 	v.Metric("private tasks failed", float64(failed), "")
 	v.Metric("wrong results returned", float64(returned), "")
-	v.Metric("wrong results accepted", float64(accepted), "")
-	v.Metric("wrong results standing", float64(standing), "")
 	v.Metric("wrong results upheld", float64(upheld), "")
 	v.Metric("redundancy", v.executions/float64(max(settled, 1)), "")
 	v.Metric("workers convicted", float64(len(convicted)), "")

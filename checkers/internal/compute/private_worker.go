@@ -139,6 +139,7 @@ func (v *privateTasks) workerSent(e *sim.Event, h *taskHost, peer sim.HostID, m 
 		x.declined = true
 		return
 	}
+	v.totals.results++
 	if v.p.consent.Check(); x.unwanted && v.consents[hostSpace{e.Host, x.space.ID}] != allowed {
 		v.p.consent.Fail(report.On(e, e.Host, peer).Space(x.space.ID),
 			"host %d gave host %d the result of a job that finished after its user had withdrawn consent", e.Host, peer)
@@ -176,6 +177,7 @@ func (v *privateTasks) onStarted(e *sim.Event, h *taskHost, n *step.Note) {
 	v.checkNotCancelled(e, x, requester)
 	if !x.started {
 		x.started = true
+		v.countStart(h)
 		v.checkQueueOrder(e, h, x, requester)
 		v.recordRequester(e, x, requester)
 	}

@@ -44,4 +44,4 @@ assert:
   - {step: nothing, field: elements, equals: []}
   - {step: found, field: elements, equals: [$hello]}
   - {metric: private tasks settled, equals: 3}
-  - {metric: tasks settled, equals: 1}
+  - {metric: public tasks settled, equals: 1}

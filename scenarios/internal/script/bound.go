@@ -3,9 +3,11 @@ package script
 import (
 	"cmp"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/measure/delays"
@@ -30,6 +32,8 @@ type metricValue struct {
 	unmeasured  string  // what the run has not measured, and what to change; empty if it has measured all
 	provisional bool    // a Value that violates the bound is no failure, unless the whole range does
 	unbounded   bool    // work that has not begun may take it out of the range
+
+	neverOccurred bool // it is 0 because the run never did what it counts, which is no pass
 }
 
 func exactly(m results.Metric) metricValue {
@@ -75,13 +79,19 @@ func (a *assertion) decideMetric(run *measured) {
 			return
 		case !got.holds(c, want):
 			unmeasured = got.unmeasured
+		case got.neverOccurred:
+			unreadable = noSubject{fmt.Errorf("the run never did what %s counts; add that to the scenario, or remove the bound", a.Metric)}
 		case got.work != nil || a.value == (results.Metric{}):
 			a.value = got.Metric
 		}
 	}
 	switch {
 	case unreadable != nil:
-		a.skip("no comparable metric")
+		reason := "no comparable metric"
+		if errors.As(unreadable, new(noSubject)) {
+			reason = "the run never did what the metric is about"
+		}
+		a.skip(reason)
 		a.unchecked = fmt.Sprintf("%v was not checked: %v", a, unreadable)
 	case unmeasured != "":
 		a.leaveUnmeasured(unmeasured)
@@ -94,8 +104,12 @@ func (a *assertion) decideMetric(run *measured) {
 func (a *assertion) readMetric(run *measured, c comparison, t threshold) (got metricValue, err error) {
 	s, isStatistic := statisticOf(a.Metric)
 	switch {
+	case a.scope.hosts != nil && a.scope.hosts.IsZero():
+		return got, lacksSubject("no host of "+strings.Join(a.Groups, ", ")+" took part", a.Metric)
 	case a.tally != nil:
 		got = exactly(a.tally.metric())
+	case isStatistic && s.isCount && CountWork(s.measureIn(run.measures)).Asked == 0:
+		return got, lacksSubject("the run began no work that "+s.distribution+" measures", a.Metric)
 	case isStatistic && s.isCount:
 		m := a.measureOf(s, run)
 		got = exactly(results.Metric{Value: float64(m.Finished)})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
@@ -18,6 +19,9 @@ const (
 	participantsSource = "participants"
 	trafficSource      = "traffic"
 )
+
+// builtInSources returns the sources whose metrics are known in advance. Listing the checkers makes one of each, so it is done once.
+var builtInSources = sync.OnceValue(func() []string { return append(checkers.Names(), runSource, participantsSource, trafficSource) })
 
 // knownMetrics returns the names and patterns of a source's metrics. In a pattern, * stands for any text.
 func knownMetrics(source string) (names []string) {
@@ -33,7 +37,7 @@ func knownMetrics(source string) (names []string) {
 
 // checkMetricName rejects a metric that no run produces. Those of the open sources cannot be known in advance.
 func checkMetricName(metric string, open []string) error {
-	sources := append(checkers.Names(), runSource, participantsSource, trafficSource)
+	sources := slices.Clip(builtInSources())
 	name := metric
 	if source, rest, ok := strings.Cut(metric, "/"); ok {
 		if slices.Contains(open, source) {

@@ -115,7 +115,8 @@ func dependents() []dependent {
 		{"time until final", countsWork, []string{"run/final replies", "run/invalidated replies"}},
 		{"time to settle", meanOverWork, []string{"compute/redundancy"}},
 		{"time to settle", countsWork, []string{
-			"compute/tasks settled", "compute/private tasks settled", "compute/private tasks failed", "compute/tasks faster locally",
+			"compute/tasks settled", "compute/public tasks settled", "compute/private tasks settled",
+			"compute/private tasks failed", "compute/tasks faster locally",
 			"compute/wrong acceptances", "compute/wrong results accepted", "compute/wrong results standing", "run/tasks answered",
 			"run/private tasks done", "run/private tasks past their deadline", "run/private tasks out of retries",
 		}},
@@ -125,7 +126,11 @@ func dependents() []dependent {
 // readPlainMetric returns a metric of the whole run that is no statistic.
 func readPlainMetric(name string, run *measured) (metricValue, error) {
 	m, err := findMetric(run.metrics, name)
+	if err != nil {
+		return metricValue{}, err
+	}
 	got := exactly(m)
+	err = got.checkSubject(run.metrics)
 	for _, d := range dependents() {
 		if slices.Contains(d.metrics, m.Name) {
 			got.allowForOpenWork(statistic{distribution: d.distribution}.measureIn(run.measures), d.how, run.Ending)

@@ -33,7 +33,7 @@ func Decode(file string, b []byte, v any, unions Unions) (d *Document, ok bool) 
 	into := reflect.ValueOf(v).Elem()
 	before := reflect.New(into.Type()).Elem()
 	before.Set(into)
-	if d, ok = decodeFile(file, b, v, unions); d.Err() == nil {
+	if d, ok = decodeFile(file, b, v, unions); d.Err() == nil || len(b) > maxPasted {
 		return d, ok
 	}
 	if tidied, changed := tidy(b); changed {

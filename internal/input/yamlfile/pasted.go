@@ -7,6 +7,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/textfile"
 )
 
+// maxPasted is the size above which a file was not pasted, so that tidy would only delay its error.
+const maxPasted = 1 << 20
+
 var (
 	codeFence      = regexp.MustCompile("\\A(\\s*)```[\\w ]*(\n(?s:.*)\n) *```\\s*\\z")
 	layoutSpaces   = regexp.MustCompile(`(?m)^[\p{Zs}-]+|[:,{\[]\p{Zs}+|\p{Zs}+(?:$|[#}\]])`)

@@ -8,23 +8,13 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/lexer"
 	"github.com/goccy/go-yaml/parser"
-	"github.com/goccy/go-yaml/token"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/textfile"
 )
 
-// Limits on the nesting of untrusted YAML. The parser is recursive and takes time quadratic in the depth. The depth of block
-// style is bounded by the columns of its indicators (- ? and :), and that of flow style by the number of open brackets.
-const (
-	maxBrackets   = 32
-	maxColumn     = 500 // of an indicator outside brackets
-	maxIndicators = 64  // indicators on one line
-)
-
-// Parse parses the syntax of an untrusted file. It expands aliases and merge keys up to a limit, rejects tags and deep
-// nesting, and turns the parser's panics into errors.
+// Parse parses the syntax of an untrusted file. It expands aliases and merge keys up to a limit, rejects tags and what
+// would cost the parser too much, and turns the parser's panics into errors.
 func Parse(b []byte) (f *ast.File, err error) {
 	if b, err = textfile.Decode(b); err != nil {
 		return nil, err
@@ -34,8 +24,8 @@ func Parse(b []byte) (f *ast.File, err error) {
 			err = fmt.Errorf("not YAML: %v", r)
 		}
 	}()
-	tokens := lexer.Tokenize(string(b))
-	if err := checkTokens(tokens); err != nil {
+	tokens, err := tokenize(string(b))
+	if err != nil {
 		return nil, err
 	}
 	f, err = parser.Parse(tokens, 0)
@@ -83,39 +73,4 @@ func syntaxProblem(err error) Problem {
 			"not valid YAML at column %d: %s. Indent with spaces, close each bracket, and quote text that contains a colon, a comma or a bracket", at.Column, e.GetMessage())}
 	}
 	return Problem{What: err.Error()}
-}
-
-func checkTokens(tokens token.Tokens) error {
-	open, line, indicators, anchors := 0, 0, 0, 0
-	for _, t := range tokens {
-		at := t.Position
-		refuse := func(why string) error { return &limitError{at.Line, at.Column, why} }
-		if at.Line != line {
-			line, indicators = at.Line, 0
-		}
-		switch t.Type {
-		case token.TagType:
-			return refuse("tags are not supported; put text that begins with ! in quotes")
-		case token.AnchorType:
-			anchors++
-			if anchors > maxAnchors {
-				return refuse(fmt.Sprintf("a file may have at most %d anchors", maxAnchors))
-			}
-		case token.SequenceStartType, token.MappingStartType:
-			open++
-		case token.SequenceEndType, token.MappingEndType:
-			open = max(0, open-1)
-		case token.SequenceEntryType, token.MappingKeyType, token.MappingValueType:
-			if t.Type != token.MappingValueType || open == 0 {
-				indicators++
-			}
-			if open == 0 && at.Column > maxColumn {
-				return refuse("nested too deep")
-			}
-		}
-		if open > maxBrackets || indicators > maxIndicators {
-			return refuse("nested too deep")
-		}
-	}
-	return nil
 }

@@ -29,12 +29,16 @@ type GossipOptions struct {
 	Progress   func(GossipRow)     // called after each run
 	Stop       func() string
 
+	// Jobs is the most runs at once; 0 means 1. Runs that share the process have no CPU time of their own; no other figure changes.
+	Jobs int
+
 	AllCheckers bool // every run has all checkers, and not only the first of each case; the figures stay the same
 
 	Curve string // SizeCurve, LoadCurve or ""; the table then shows delay against that, by default at 100 nodes
 
 	// Limit, if not nil, searches for each case's highest rate of broadcasts that meets it. The table is then a LoadCurve.
-	Limit *Objective
+	Limit    *Objective
+	Forecast func(Forecast) // called after the first two rates of such a search, and again if that proves far off
 
 	// Scenario, if not nil, replaces steady-gossip, by default at its own size. Of its workloads and steps, only the first
 	// workload of the kind broadcasts runs. If there is none, its honest members broadcast.
@@ -110,37 +114,12 @@ func Gossip(o GossipOptions) (t GossipTable, err error) {
 	if err != nil {
 		return t, err
 	}
-	for _, c := range cases {
-		switch {
-		case o.Limit != nil:
-			err = o.addLimit(&t, c)
-		case !t.pastSaturation(c):
-			_, err = o.addCase(&t, c)
-		}
-		if err != nil {
-			return t, err
-		}
+	if o.Limit != nil {
+		err = o.addLimits(&t, cases)
+	} else {
+		err = o.addCases(&t, cases)
 	}
-	return t, nil
-}
-
-// addCase runs a case at all seeds, and adds it to a table unless a run fails.
-func (o *GossipOptions) addCase(t *GossipTable, c GossipCase) (GossipSummary, error) {
-	var rows []GossipRow
-	for i := range uint64(max(o.Repeat, 1)) {
-		r, err := o.measure(c, o.Seed+i)
-		if err != nil {
-			return GossipSummary{}, err
-		}
-		rows = append(rows, r)
-		if o.Progress != nil {
-			o.Progress(r)
-		}
-	}
-	summary := summarise(rows)
-	summary.Published, summary.Busiest = o.comparePublished(rows), meanBusiest(rows)
-	t.Rows, t.Cases = append(t.Rows, rows...), append(t.Cases, summary)
-	return summary, nil
+	return t, err
 }
 
 // resolvedCases returns the cases with their degrees and networks. It finds configuration errors before anything runs.
@@ -342,7 +321,10 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	if len(observer.broadcasts) == 0 {
 		return row, fmt.Errorf("bench: %s: no operation was broadcast, so there is nothing to measure; set broadcasts above 0", row.Name())
 	}
-	row.Events, row.Wall, row.CPU, row.Digest = r.Events, time.Duration(r.Cost.Wall).Seconds(), (cpuTime() - began).Seconds(), r.Digest
+	row.Events, row.Wall, row.Digest = r.Events, time.Duration(r.Cost.Wall).Seconds(), r.Digest
+	if o.Jobs <= 1 {
+		row.CPU = (cpuTime() - began).Seconds()
+	}
 	v, _ := r.Verdict(measuringChecker)
 	replicas := out.HonestReplicas()
 	load := observer.load(replicas)
@@ -361,6 +343,7 @@ func (o *GossipOptions) measure(c GossipCase, seed uint64) (GossipRow, error) {
 	}
 	if o.Limit != nil {
 		row.Figures = append(row.Figures, observer.growth(replicas, set.Until.At)...)
+		row.Figures = append(row.Figures, observer.standing(replicas, set.Until.At))
 		row.Busiest = usage.busiest(observer.saving(usage.begin, usage.end), out.Groups)
 	}
 	row.published = o.publishedMetrics(row, r)

@@ -166,7 +166,7 @@ func (t GossipTable) curveText() string {
 			}
 			remark := ""
 			switch {
-			case t.Objective != nil && t.Objective.missedBy(c) != "":
+			case t.Objective != nil && t.Objective.missedBy(c, points[0]) != "":
 				remark = " missed"
 			case t.Objective == nil && t.Curve == LoadCurve && saturated(points[0], c):
 				remark = " saturated"

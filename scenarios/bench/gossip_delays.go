@@ -83,22 +83,24 @@ func (d *delayMetrics) addSeconds(name, suffix string, w waits, percents ...int)
 // delays returns the seconds that each of the replicas waited for a broadcast, and how many of them got it. It leaves out
 // a host that was down at some time in between, whose wait says more about its absence than about the strategy.
 func (t *gossipObserver) delays(s *broadcast, replicas netsim.HostSet, end time.Duration) (took []float64, delivered int) {
-	stayed := func(h sim.HostID, seconds float64) bool {
-		return slices.ContainsFunc(t.sessions[h], func(x session) bool { return x.begin <= s.asked && (x.end-s.asked).Seconds() >= seconds })
-	}
 	for i, h := range s.by {
-		if replicas.Has(h) && stayed(h, s.took[i]) {
+		if replicas.Has(h) && t.stayedUp(h, s, s.took[i]) {
 			took = append(took, s.took[i])
 		}
 	}
 	delivered = len(took)
 	outstanding := (end - s.asked).Seconds()
 	for h := range replicas.Without(s.reached).All() {
-		if h != s.host && stayed(h, outstanding) {
+		if h != s.host && t.stayedUp(h, s, outstanding) {
 			took = append(took, outstanding)
 		}
 	}
 	return took, delivered
+}
+
+// stayedUp reports whether a host ran from the request of a broadcast on for some seconds.
+func (t *gossipObserver) stayedUp(h sim.HostID, s *broadcast, seconds float64) bool {
+	return slices.ContainsFunc(t.sessions[h], func(x session) bool { return x.begin <= s.asked && (x.end-s.asked).Seconds() >= seconds })
 }
 
 // latencies returns percentiles of the delays in the steady state. Only the broadcasts of the given replicas count, and

@@ -6,28 +6,29 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// The rates of a search, in broadcasts a second.
-const (
-	lowestRate  = 0.25
-	firstRate   = 1
-	highestRate = 1000 // the workload's shortest interval is 1 ms
-
-	// limitPrecision is the ratio of a missed rate to a sustained one at which the search ends.
-	limitPrecision = 1.05
-)
-
-// GossipLimit is the result of the search for one case. The limit lies between its two rates.
+// GossipLimit is the result of the search for one case. Its rates have two significant digits.
 type GossipLimit struct {
 	GossipCase         // without the setting every
-	Sustained  float64 `json:"sustained_per_s"`        // the highest rate that met the objective; 0 if none did
+	Sustained  float64 `json:"sustained_per_s"`        // the highest rate that the longer runs confirmed; 0 if there is none
 	Missed     float64 `json:"missed_per_s,omitempty"` // the lowest rate above it that was tried; 0 if the workload has none
 	Why        string  `json:"why,omitempty"`          // what that rate missed
 	Busiest    *Usage  `json:"busiest,omitempty"`      // at that rate, or just below it if it ran out only there
+
+	LongerRuns []LongerRuns `json:"longer_runs,omitempty"` // in the order in which they were made
+}
+
+// LongerRuns are those that were to confirm a rate. They have consecutive seeds, which the short runs did not have.
+type LongerRuns struct {
+	Rate float64 `json:"rate_per_s"`
+	Seed uint64  `json:"seed"`          // the first
+	Why  string  `json:"why,omitempty"` // what they missed; empty if they confirm the rate
+	GossipSummary
 }
 
 // withLimit returns the options of a search as those of a load curve that has only its first point.
@@ -46,61 +47,57 @@ func (o GossipOptions) withLimit() (GossipOptions, error) {
 
 // at returns the case at a rate, or without one if that is 0.
 func (c GossipCase) at(rate float64) GossipCase {
-	c.Set = where(c.Set, func(pair string) bool { return !strings.HasPrefix(pair, "every=") })
-	if rate > 0 {
-		c.Set = append(c.Set, "every="+time.Duration(math.Ceil(1e9/rate)).String())
+	if rate == 0 {
+		return c.with("every", "")
+	}
+	return c.with("every", time.Duration(math.Ceil(1e9/rate)).String())
+}
+
+// with returns the case with another value of a setting, or without the setting if that is empty.
+func (c GossipCase) with(key, value string) GossipCase {
+	c.Set = where(c.Set, func(pair string) bool { return !strings.HasPrefix(pair, key+"=") })
+	if value != "" {
+		c.Set = append(c.Set, key+"="+value)
 	}
 	return c
 }
 
-// addLimit searches for a case's limit, and adds it to a table with all the rates that were tried.
-func (o *GossipOptions) addLimit(t *GossipTable, c GossipCase) error {
-	l := GossipLimit{GossipCase: c.at(0)}
-	var busiestBelow *Usage // at the highest sustained rate
-	for rate := float64(firstRate); rate > 0; rate = l.nextRate() {
-		point, err := o.addCase(t, c.at(rate))
-		if err != nil {
-			return err
-		}
-		if why := o.Limit.missedBy(point); why != "" {
-			l.Missed, l.Why, l.Busiest = rate, why, point.Busiest
-		} else {
-			l.Sustained, busiestBelow = rate, point.Busiest
-		}
+// confirmation returns the longer runs at the sustained rate. Their Runs is 0 if there is no such rate.
+func (l GossipLimit) confirmation() LongerRuns {
+	i := slices.IndexFunc(l.LongerRuns, func(r LongerRuns) bool { return r.Rate == l.Sustained })
+	if i < 0 {
+		return LongerRuns{}
 	}
-	// Overload can make neighbours drop each other, which leaves idle what has caused it.
-	if l.Missed > 0 && !l.Busiest.ranOut() && busiestBelow.ranOut() {
-		l.Busiest = busiestBelow
-	}
-	t.Limits = append(t.Limits, l)
-	return nil
+	return l.LongerRuns[i]
 }
 
-// nextRate doubles or halves the rate until the limit is enclosed, and then bisects. It returns 0 when the search is over.
-func (l GossipLimit) nextRate() float64 {
-	switch {
-	case l.Sustained >= highestRate, l.Missed == lowestRate:
-		return 0
-	case l.Missed == 0:
-		return min(2*l.Sustained, highestRate)
-	case l.Sustained == 0:
-		return l.Missed / 2
-	case l.Missed <= limitPrecision*l.Sustained:
-		return 0
+// confirmationText says which runs confirmed the sustained rate, and what they measured.
+func (l GossipLimit) confirmationText(o *Objective) string {
+	r := l.confirmation()
+	text := fmt.Sprintf("in runs %d times as long, at seeds %d to %d: ", confirmingStretch, r.Seed, r.Seed+uint64(r.Runs)-1)
+	if o.Delay == 0 {
+		return text + fmt.Sprintf("%.4g %% delivered", r.Figure(deliveredMetric).Mean)
 	}
-	middle, _ := strconv.ParseFloat(fmt.Sprintf("%.3g", math.Sqrt(l.Sustained*l.Missed)), 64)
-	return middle
+	return text + o.delayText(r.GossipSummary)
 }
 
 // rateText returns the highest sustained rate, or a bound if the limit lies outside the rates that can be tried.
 func (l GossipLimit) rateText() string {
 	switch {
 	case l.Sustained == 0:
-		return fmt.Sprintf("no rate from %g to %d", lowestRate, firstRate)
+		return fmt.Sprintf("no rate from %g to %g", lowestRate, l.highestTried())
 	case l.Missed == 0:
 		return fmt.Sprintf("at least %g", l.Sustained)
 	}
 	return fmt.Sprintf("%g", l.Sustained)
+}
+
+// highestTried returns, for a search that sustained no rate, the one from which it went down.
+func (l GossipLimit) highestTried() float64 {
+	if len(l.LongerRuns) == 0 {
+		return firstRate
+	}
+	return l.LongerRuns[0].Rate
 }
 
 // causeText says what ran out.
@@ -123,11 +120,14 @@ func (t GossipTable) limitsText() string {
 	fmt.Fprintf(&b, "highest sustained rate, for %s\n\n", t.Objective)
 	for _, l := range t.Limits {
 		fmt.Fprintf(&b, "%s\n  sustains  %s broadcasts a second\n", strings.Join(l.words(), ", "), l.rateText())
+		if l.Sustained > 0 {
+			b.WriteString(results.Row("  holds     ", l.confirmationText(t.Objective)))
+		}
 		missed := fmt.Sprintf("%g a second: %s", l.Missed, l.Why)
 		if l.Missed == 0 {
 			missed = "none, and the workload has no higher rate"
 		}
-		fmt.Fprintf(&b, "  misses    %s\n  ran out   %s\n\n", missed, l.causeText())
+		fmt.Fprintf(&b, "%s  ran out   %s\n\n", results.Row("  misses    ", missed), l.causeText())
 	}
 	return b.String()
 }

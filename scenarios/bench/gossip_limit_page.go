@@ -13,15 +13,18 @@ import (
 func (p *gossipPage) limitSections() []sheet.Section {
 	limits := sheet.Section{Title: "Highest sustained rate", Note: fmt.Sprintf("For %s, without a growing backlog.", p.Objective)}
 	rates := sheet.Rows{X: sheet.Axis{Label: curveAxis(LoadCurve)}}
-	caption := "A bar reaches to the lowest rate that was missed."
+	caption := "Longer runs at other seeds have confirmed each rate."
 	for style, l := range p.Limits {
 		name := p.label(l.words())
-		rate := sheet.Estimate{Value: l.Sustained, Low: l.Sustained, High: max(l.Sustained, l.Missed), AtLeast: l.Missed == 0}
+		rate := sheet.Estimate{Value: l.Sustained, Low: l.Sustained, High: l.Sustained, AtLeast: l.Missed == 0}
 		text := l.rateText()
 		if l.Busiest.ranOut() {
 			text += ", " + l.Busiest.Resource
 		}
 		rates.Rows = append(rates.Rows, sheet.Row{Name: name, Text: text, Marks: []sheet.Mark{{Estimate: rate, Style: style}}})
+		if l.Sustained > 0 {
+			caption += fmt.Sprintf(" %s holds %g a second %s.", capitalize(name), l.Sustained, l.confirmationText(p.Objective))
+		}
 		if l.Missed > 0 {
 			caption += fmt.Sprintf(" %s misses %g a second: %s. Ran out: %s.", capitalize(name), l.Missed, l.Why, l.causeText())
 		}

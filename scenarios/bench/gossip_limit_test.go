@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"fmt"
 	"math"
 	"strings"
 	"testing"
@@ -50,7 +51,7 @@ func TestLimitOfOneBottleneck(t *testing.T) {
 		t.Run(c.resource, func(t *testing.T) {
 			table := search(t, c.scenario, c.objective)
 			l := table.Limits[0]
-			if math.Abs(l.Sustained/c.want-1) > 0.1 || l.Missed <= l.Sustained || l.Missed > limitPrecision*l.Sustained {
+			if math.Abs(l.Sustained/c.want-1) > 0.1 || l.Missed <= l.Sustained || l.Missed > longPrecision*l.Sustained {
 				t.Errorf("want a limit within 10 %% of %.3g a second:\n%s", c.want, table)
 			}
 			if l.Busiest.Group != c.group || !strings.Contains(table.String(), "ran out   the "+c.resource+" of host") {
@@ -89,21 +90,24 @@ func TestObjectiveThatNoRateMeets(t *testing.T) {
 	pageOf(t, table).says("bound of 15 ms")
 }
 
+// The longer runs may find any lower limit than the short ones.
 func TestSearchEnds(t *testing.T) {
-	for _, limit := range []float64{0.1, 0.25, 0.3, 1, 1.02, 77, 999, 1000, 5000} {
-		var l GossipLimit
-		steps := 0
-		for rate := float64(firstRate); rate > 0 && steps < 20; rate = l.nextRate() {
-			steps++
-			if rate <= limit {
-				l.Sustained = rate
-			} else {
-				l.Missed = rate
+	limits := []float64{0.1, 0.25, 0.3, 1, 1.02, 10.5, 70, 77, 999, 1000, 5000}
+	for i, short := range limits {
+		for _, long := range limits[:i+1] {
+			var s rateSearch
+			steps := 0
+			for a := s.next(); a.rate > 0 && steps < 40; a = s.next() {
+				steps++
+				s.record(a, a.rate <= long || !a.long && a.rate <= short)
+				if digits := strings.Trim(strings.ReplaceAll(fmt.Sprint(a.rate), ".", ""), "0"); len(digits) > 2 {
+					t.Errorf("the rate %v has over two digits", a.rate)
+				}
 			}
-		}
-		isClose := l.Sustained*limitPrecision >= min(limit, highestRate) || limit < lowestRate
-		if steps == 20 || !isClose {
-			t.Errorf("a limit of %v: %v after %d steps", limit, l.Sustained, steps)
+			isClose := s.long.met*longPrecision >= min(long, highestRate) || long < lowestRate
+			if steps == 40 || !isClose || s.long.met > long {
+				t.Errorf("limits of %v and %v: %v after %d steps", short, long, s.long.met, steps)
+			}
 		}
 	}
 }

@@ -1,17 +1,16 @@
 package bench
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
 
-	"gonum.org/v1/gonum/stat"
-
 	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
-	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
@@ -82,9 +81,25 @@ func (o *Objective) String() string {
 	return text
 }
 
-// missedBy returns what a point of a search has missed, or "" if its rate is sustained.
-func (o *Objective) missedBy(point GossipSummary) string {
-	delivered, delay, growth := point.Figure(deliveredMetric), point.Figure(o.metric()), point.Figure(growthMetric)
+// missedBy returns what the short runs at a rate have missed, or "" if they meet the objective. lightest is the point with the
+// lowest rate.
+func (o *Objective) missedBy(point, lightest GossipSummary) string {
+	return cmp.Or(o.missedOnAverage(point), growthAbove(shortGrowth, point), standingBacklog(point, lightest))
+}
+
+// unconfirmedBy is missedBy for the longer runs, of which none may have a backlog. The bounds must hold for the whole interval
+// that they predict for one more run, since a rate that barely holds on average is missed at every other seed.
+func (o *Objective) unconfirmedBy(point measuredCase, lightest GossipSummary) string {
+	why := o.missedOnAverage(point.GossipSummary)
+	for _, row := range point.rows {
+		run := summarise([]GossipRow{row})
+		why = cmp.Or(why, growthAbove(longGrowth, run), standingBacklog(run, lightest))
+	}
+	return cmp.Or(why, o.doubt(point.GossipSummary))
+}
+
+func (o *Objective) missedOnAverage(point GossipSummary) string {
+	delivered, delay := point.Figure(deliveredMetric), point.Figure(o.metric())
 	switch {
 	case !point.reachedLoad():
 		return fmt.Sprintf("the offered load was not reached, only %s", charts.Number(point.Figure(achievedMetric).Mean))
@@ -94,31 +109,30 @@ func (o *Objective) missedBy(point GossipSummary) string {
 		return fmt.Sprintf("the p%d is at least %s", o.Percentile, charts.Amount(delay.Mean, "s"))
 	case o.Delay != 0 && delay.Mean > o.seconds():
 		return fmt.Sprintf("the p%d is %s", o.Percentile, charts.Amount(delay.Mean, "s"))
-	case growth.Mean > maxGrowth && point.Busiest.ranOut():
-		return fmt.Sprintf("the mean delay grows by %s each second", charts.Amount(growth.Mean, "s"))
 	}
 	return ""
 }
 
-// A run is short, so a load above the capacity can meet a generous objective: its backlog stays small, and drains before the
-// end. But a queue that gets x % more than it can serve delays each second's arrivals by x % of a second more. So a rate is
-// not sustained if the delay grows. Delays also vary by chance, so that counts only if a resource has run out.
-const (
-	growthMetric = "growth of the delay"
-	maxGrowth    = 0.02
-)
-
-// growth returns the slope of the mean delay of the steady state's broadcasts, against the times of their requests.
-func (t *gossipObserver) growth(replicas map[[32]byte]netsim.HostSet, end time.Duration) []results.Metric {
-	var times, means []float64
-	for _, s := range t.steady() {
-		if delays, _ := t.delays(s, replicas[s.space], end); len(delays) > 0 && replicas[s.space].Has(s.host) {
-			times, means = append(times, s.asked.Seconds()), append(means, stat.Mean(delays, nil))
-		}
+func (o *Objective) doubt(point GossipSummary) string {
+	delivered, delay := point.Figure(deliveredMetric), point.Figure(o.metric())
+	switch {
+	case delivered.Mean-delivered.predictionMargin() < o.Delivered:
+		return fmt.Sprintf("%.4g %% delivered, but perhaps only %.4g %% at another seed", delivered.Mean, delivered.Mean-delivered.predictionMargin())
+	case o.Delay != 0 && delay.Mean+delay.predictionMargin() > o.seconds():
+		return o.delayText(point)
 	}
-	if len(times) < 2 || times[0] == times[len(times)-1] {
-		return nil
-	}
-	_, slope := stat.LinearRegression(times, means, nil, false)
-	return []results.Metric{{Name: growthMetric, Value: slope, Unit: "s/s"}}
+	return ""
 }
+
+// delayText returns the percentile over several runs, and what another run may have if they differ.
+func (o *Objective) delayText(point GossipSummary) string {
+	delay := point.Figure(o.metric())
+	text := fmt.Sprintf("the p%d is %s", o.Percentile, charts.Amount(delay.Mean, "s"))
+	if margin := delay.predictionMargin(); margin > delay.Mean/100 {
+		text += fmt.Sprintf(", and up to %s at another seed", charts.Amount(delay.Mean+margin, "s"))
+	}
+	return text
+}
+
+// predictionMargin returns half the width of the 95 % prediction interval of one more run.
+func (e Estimate) predictionMargin() float64 { return e.Margin * math.Sqrt(float64(e.Runs+1)) }

@@ -25,7 +25,7 @@ published:
 
 func runGossip(t *testing.T, o GossipOptions) GossipTable {
 	t.Helper()
-	o.Seed = 1
+	o.Seed = max(o.Seed, 1)
 	table, err := Gossip(o)
 	if err != nil {
 		t.Fatal(err)

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
@@ -23,6 +24,8 @@ type GossipTable struct {
 	Limits    []GossipLimit `json:"limits,omitempty"`    // the results of its searches, whose points are the cases
 
 	AllMetrics bool `json:"-"` // the text and the plot also show the metrics that only explain others; JSON and CSV always do
+
+	leftOutCheckers bool // in the longer runs of a search, which are not among Rows
 }
 
 // GossipSummary summarizes the runs of one case.
@@ -168,13 +171,15 @@ func (t GossipTable) notes() string {
 	if t.showsLowerBound() {
 		notes = append(notes, "≥ marks a lower bound: a delivery that was still open at the end counts as made then")
 	}
-	if slices.ContainsFunc(t.Rows, func(r GossipRow) bool { return !r.AllCheckers }) {
+	if t.leftOutCheckers || slices.ContainsFunc(t.Rows, func(r GossipRow) bool { return !r.AllCheckers }) {
 		notes = append(notes, fmt.Sprintf("seed %d had all checkers, and later seeds only %s (--all-checkers runs all)", t.Rows[0].Seed, measuringChecker))
 	} else if len(t.Rows) > 0 {
 		notes = append(notes, "every seed had all checkers")
 	}
 	if slices.ContainsFunc(t.Cases, func(c GossipSummary) bool { return c.Runs > 1 }) {
 		notes = append(notes, "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric)")
+	} else if t.Objective != nil {
+		notes = append(notes, "the table has the short runs, at one seed each; what another seed may give has 95 % confidence")
 	} else {
 		notes = append(notes, "each case ran at one seed, so a difference may be chance (--repeat gives confidence intervals)")
 	}
@@ -249,7 +254,7 @@ func (t GossipTable) CSV() ([]byte, error) {
 		}
 	}
 	for _, l := range t.Limits {
-		lines = append(lines, csvLine(l.GossipCase, Estimate{Name: "highest sustained rate", Unit: "1/s", Runs: t.Cases[0].Runs, Mean: l.Sustained, LowerBound: l.Missed == 0}))
+		lines = append(lines, csvLine(l.GossipCase, Estimate{Name: "highest sustained rate", Unit: "1/s", Runs: cmp.Or(l.confirmation().Runs, t.Cases[0].Runs), Mean: l.Sustained, LowerBound: l.Missed == 0}))
 	}
 	var b bytes.Buffer
 	err := csv.NewWriter(&b).WriteAll(lines)

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -19,6 +20,7 @@ type ScaleOptions struct {
 	Check    int   // a larger size, which is run to check the fits; 0 means none
 	Target   int   // the size to which they are extrapolated; 0 means a million
 	Seed     uint64
+	Jobs     int // the most runs at once; 0 means 1. Runs that share the process have no CPU time of their own
 	Progress func(string)
 	Stop     func() string
 }
@@ -63,14 +65,13 @@ func Scale(o ScaleOptions) (ScaleTable, error) {
 	case o.Check != 0:
 		sizes = append(sizes, o.Check)
 	}
-	for _, nodes := range sizes {
-		run, err := o.measure(nodes)
+	for run, err := range inorder.Map(sizes, o.Jobs, o.measure) {
 		if err != nil {
 			return t, err
 		}
 		t.Runs = append(t.Runs, run)
 		if o.Progress != nil {
-			o.Progress(fmt.Sprintf("%d nodes", nodes))
+			o.Progress(fmt.Sprintf("%d nodes", run.Nodes))
 		}
 	}
 	t.fit()
@@ -123,6 +124,8 @@ func (o *ScaleOptions) measure(nodes int) (ScaleRun, error) {
 	}
 	run.Events = r.Events
 	run.Digest = r.Digest
-	run.CPU = (cpuTime() - began).Seconds()
+	if o.Jobs <= 1 {
+		run.CPU = (cpuTime() - began).Seconds()
+	}
 	return run, nil
 }

@@ -184,7 +184,9 @@ func (t ScaleTable) String() string {
 		line(m.title(), m.of)
 	}
 	line("deliveries missing", func(r ScaleRun) float64 { return float64(r.Missing) })
-	line("CPU time of the run, s", func(r ScaleRun) float64 { return r.CPU })
+	if t.Runs[0].CPU > 0 {
+		line("CPU time of the run, s", func(r ScaleRun) float64 { return r.CPU })
+	}
 
 	fmt.Fprint(w, "\nfitted\tcurve\t")
 	if t.Check != 0 {

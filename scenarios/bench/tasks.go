@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
@@ -26,6 +27,7 @@ type TasksOptions struct {
 	Tasks      int       // per run
 	Seed       uint64    // of the first run of each case
 	Repeat     int       // runs per case, with consecutive seeds
+	Jobs       int       // the most runs at once; 0 means 1
 	Progress   func(string)
 	Stop       func() string
 }
@@ -111,19 +113,36 @@ func Tasks(o TasksOptions) (t TasksTable, err error) {
 	if err != nil {
 		return t, err
 	}
+	type seeded struct {
+		TasksCase
+		seed uint64
+	}
+	repeat := cmp.Or(o.Repeat, 2)
+	var all []seeded
 	for _, c := range cases {
-		s, _ := c.strategy()
-		var runs []TasksRun
-		for i := range uint64(cmp.Or(o.Repeat, 2)) {
-			r, err := o.measure(c, s.tasks, o.Seed+i)
-			if err != nil {
-				return t, err
-			}
-			if runs = append(runs, r); o.Progress != nil {
-				o.Progress(fmt.Sprintf("%s, seed %d", c.name(), r.Seed))
-			}
+		for i := range uint64(repeat) {
+			all = append(all, seeded{c, o.Seed + i})
 		}
-		t.Rows = append(t.Rows, newTasksRow(c, runs, s.formula(c)))
+	}
+	measure := func(c seeded) (TasksRun, error) {
+		s, _ := c.strategy()
+		return o.measure(c.TasksCase, s.tasks, c.seed)
+	}
+	var runs []TasksRun
+	for r, err := range inorder.Map(all, o.Jobs, measure) {
+		if err != nil {
+			return t, err
+		}
+		c := cases[len(t.Rows)]
+		if o.Progress != nil {
+			o.Progress(fmt.Sprintf("%s, seed %d", c.name(), r.Seed))
+		}
+		runs = append(runs, r)
+		if len(runs) == repeat {
+			s, _ := c.strategy()
+			t.Rows = append(t.Rows, newTasksRow(c, runs, s.formula(c)))
+			runs = nil
+		}
 	}
 	return t, nil
 }

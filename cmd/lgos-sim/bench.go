@@ -80,7 +80,7 @@ func newBench() *cobra.Command {
 	engine.Flags().StringVar(&peers, "peers", "", "add other simulators' results, which sim/bench wrote to `FILE`")
 	engine.Flags().IntSliceVar(&hosts, "hosts", nil, "numbers of hosts (default 1000,10000,100000)")
 	engine.Flags().StringSliceVar(&loads, "load", nil, "workloads: jitter, ties, queues, lan (the default), or nodes")
-	engine.Flags().IntSliceVar(&workers, "workers", nil, "also measure the parallel engine with these thread counts, as in 1,2\n(also --threads)")
+	engine.Flags().IntSliceVarP(&workers, "workers", "j", nil, "also measure the parallel engine with these thread counts, as in 1,2\n(also --threads, --jobs)")
 	acceptAliases(engine, map[string]string{"threads": "workers", "jobs": "workers"})
 	crdt := bench.CRDTOptions{Size: crdtSize}
 	types := benchCommand("crdt", "Time the text, tree and map CRDTs, optionally against other libraries", func() error { return nil }, func(ctx context.Context, say func(string)) (benchTable, error) {
@@ -156,6 +156,9 @@ func benchCommand(name, short string, check func() error, measure func(ctx conte
 			}
 			if err == nil {
 				err = outputFiles(cmd, flagInputs(cmd, "peers", "trace", "conformance"), "json", "csv", "plot", "save", "save-profile")
+			}
+			if err == nil { // only --save may replace the baseline
+				err = outputFile("plot", plot.file, flagInputs(cmd, "compare"))
 			}
 			if err == nil {
 				err = removeOutputs(cmd, "json", "csv", "plot")

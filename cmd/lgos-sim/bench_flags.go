@@ -26,11 +26,12 @@ var (
 	roundsFlags  = []string{"save", "compare", "rounds", "fail-slower", "plot"}
 	refusedFlags = []string{"json", "csv", "peers", "save-profile"} // they write or extend the table of one run
 	displayFlags = []string{"all", "target"}                        // they change only what that table shows
+	speedFlags   = []string{"jobs"}                                 // a round times each of its runs alone
 )
 
 // forwardedFlags returns the flags that select what is measured, as arguments for the process of a round.
 func forwardedFlags(cmd *cobra.Command) []string {
-	return flagArguments(cmd, slices.Concat(roundsFlags, refusedFlags, displayFlags))
+	return flagArguments(cmd, slices.Concat(roundsFlags, refusedFlags, displayFlags, speedFlags))
 }
 
 // flagArguments returns the flags that were given, but for some, each as --NAME=VALUE.
@@ -48,8 +49,12 @@ func flagArguments(cmd *cobra.Command, except []string) (args []string) {
 	return args
 }
 
-func warnOfDisplayFlags(cmd *cobra.Command) {
-	warnOfIgnored(cmd, noEffect{true, strings.Join(displayFlags, " "), "with --save or --compare, which do not print the benchmark's table"})
+func warnOfUnforwardedFlags(cmd *cobra.Command) {
+	_, err := cmd.Flags().GetInt("jobs") // in bench engine, it is another name of --workers
+	warnOfIgnored(cmd,
+		noEffect{true, strings.Join(displayFlags, " "), "with --save or --compare, which do not print the benchmark's table"},
+		noEffect{err == nil, strings.Join(speedFlags, " "), "with --save or --compare, which time each run alone"},
+	)
 }
 
 // seedsOf returns a benchmark's first seed and the number of seeds that it runs, which is 0 if it takes none.

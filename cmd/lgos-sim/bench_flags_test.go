@@ -44,7 +44,7 @@ var benchFlagValues = map[string]string{
 	"tasks strategy": "adaptive", "tasks byzantine": "0.375", "tasks cheat": "0.5", "tasks workers": "6", "tasks tasks": "12", "tasks overhead": "20",
 	"tasks audit": "0.5",
 	"scale nodes": "33", "scale check": "34", "scale target": "54321",
-	"repeat": "2", "seed": "7", "json": "written.json", "csv": "written.csv", "plot": "written.svg",
+	"jobs": "2", "repeat": "2", "seed": "7", "json": "written.json", "csv": "written.csv", "plot": "written.svg",
 }
 
 // benchFlagBases replaces smallBenchmarks for the flags that need or exclude others.
@@ -155,6 +155,9 @@ func TestEveryBenchFlagTakesEffect(t *testing.T) {
 	eachBenchFlag(t, func(t *testing.T, base []string, flag *pflag.Flag, value string) {
 		for _, mode := range []string{"--json=table.json", "--save=base.json --rounds=1"} {
 			if flag.Name == "all-checkers" && strings.HasPrefix(mode, "--save") { // it changes only the times
+				continue
+			}
+			if flag.Name == "jobs" && strings.HasPrefix(mode, "--json") { // see TestJobsChangeNoOutput
 				continue
 			}
 			args := slices.Concat(base, strings.Fields(mode))

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -58,6 +59,7 @@ func newBenchGossip() *cobra.Command {
 	flags.StringVar(&f.Curve, "curve", "", "measure delay against size, or against load up to saturation")
 	flags.StringSliceVar(&f.limit, "limit", nil, "find the highest rate that meets a `BOUND`: p99=2s, delivered=99%")
 	flags.BoolVar(&f.all, "all", false, "also show the metrics that only explain others")
+	addJobs(cmd, &f.Jobs, "runs")
 	acceptAliases(cmd, map[string]string{"runs": "repeat"})
 	return cmd
 }
@@ -110,7 +112,23 @@ func (f *gossipFlags) checkLimit(cmd *cobra.Command) (err error) {
 		return errors.New("--limit cannot be combined with --save or --compare; compare at one rate instead, as in --set every=50ms")
 	}
 	f.Limit, err = bench.ParseObjective(f.limit)
+	f.Forecast = func(x bench.Forecast) { printError(cmd.ErrOrStderr(), "note: "+forecastText(x)) }
 	return err
+}
+
+func forecastText(x bench.Forecast) string {
+	amount, unit := x.Left.Seconds(), "s"
+	switch {
+	case x.Left >= 100*time.Minute:
+		amount, unit = x.Left.Hours(), "h"
+	case x.Left >= 100*time.Second:
+		amount, unit = x.Left.Minutes(), "min"
+	}
+	left := fmt.Sprintf("%.0f %s", max(amount, 1), unit)
+	if x.Revised {
+		return fmt.Sprintf("the search will rather take about %s more, for a limit near %g a second", left, x.Rate)
+	}
+	return fmt.Sprintf("the search will take about %s, if the highest limit is near %g a second", left, x.Rate)
 }
 
 func (f *gossipFlags) check() error {

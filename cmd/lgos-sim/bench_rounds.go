@@ -87,7 +87,7 @@ var benchExecutable = os.Executable
 
 // run repeats a benchmark, saves it if asked to, and prints the comparison.
 func (f *benchRounds) run(cmd *cobra.Command, benchmark string, plot *benchPlot, say func(string)) error {
-	warnOfDisplayFlags(cmd)
+	warnOfUnforwardedFlags(cmd)
 	scenario, err := scenarioHash(cmd)
 	if err != nil {
 		return err
@@ -107,26 +107,37 @@ func (f *benchRounds) run(cmd *cobra.Command, benchmark string, plot *benchPlot,
 		return interruptedOr(cmd.Context(), err)
 	}
 	p := newPrinter(cmd.OutOrStdout())
-	if f.save != "" {
-		self := len(c.series.Binaries) - 1
-		saved := c.series.Measured(self)
-		saved.Scenario = scenario
-		now.Rows = saved.Flatten()
-		baselines.Put(now)
-		if err := baselines.Save(f.save); err != nil {
-			return err
-		}
-		p.row("saved   ", fmt.Sprintf("%d rows of %s, %d rounds each, in %s", len(now.Rows), benchmark, c.series.Len(), f.save))
+	var verdict error
+	if f.compare != "" {
+		verdict = f.report(p, c, plot, now.Load)
 	}
-	if f.compare == "" {
-		return nil
+	switch {
+	case f.save == "":
+		return verdict
+	case verdict != nil && overwritten(f.save, []string{f.compare}) != "": // a retry would compare this build with itself, and pass
+		p.row("kept    ", "the baseline in "+f.save+", since this build did not pass; to accept its figures, give --save alone")
+		return verdict
 	}
-	err = c.compareRows()
+	saved := c.series.Measured(len(c.series.Binaries) - 1)
+	saved.Scenario = scenario
+	now.Rows = saved.Flatten()
+	baselines.Put(now)
+	err = baselines.Save(f.save)
 	if err != nil {
 		return err
 	}
-	c.print(p, now.Load)
-	err = plot.write(c.result(now.Load))
+	p.row("saved   ", fmt.Sprintf("%d rows of %s, %d rounds each, in %s", len(now.Rows), benchmark, c.series.Len(), f.save))
+	return verdict
+}
+
+// report prints and plots a comparison, and returns the exit of the gate.
+func (f *benchRounds) report(p *printer, c *benchComparison, plot *benchPlot, load float64) error {
+	err := c.compareRows()
+	if err != nil {
+		return err
+	}
+	c.print(p, load)
+	err = plot.write(c.result(load))
 	if err != nil || f.limit == nil {
 		return err
 	}

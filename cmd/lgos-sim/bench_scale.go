@@ -24,5 +24,6 @@ func newBenchScale() *cobra.Command {
 	flags.IntVar(&o.Check, "check", 10_000, "a larger size at which to check the fits; 0 means none")
 	flags.IntVar(&o.Target, "target", 1_000_000, "the size to extrapolate to")
 	flags.Uint64Var(&o.Seed, "seed", 1, "seed of every run")
+	addJobs(cmd, &o.Jobs, "runs")
 	return cmd
 }

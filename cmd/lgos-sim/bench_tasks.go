@@ -35,6 +35,7 @@ func newBenchTasks() *cobra.Command {
 		lacksAudits := len(f.Strategies) > 0 && !slices.ContainsFunc(f.Strategies, bench.HasAudits)
 		warnOfIgnored(cmd, noEffect{f.overhead != 0, "repeat", "with --overhead, which runs each load once"},
 			noEffect{f.overhead != 0, "audit", "with --overhead, whose load is fixed"},
+			noEffect{f.overhead != 0, "jobs", "with --overhead, which times each run alone"},
 			noEffect{lacksAudits, "audit", "on these strategies, which make no audits"})
 	}
 	flags := cmd.Flags()
@@ -47,6 +48,7 @@ func newBenchTasks() *cobra.Command {
 	flags.IntVar(&f.Repeat, "repeat", 2, "runs of each case (also --runs)")
 	flags.Uint64Var(&f.Seed, "seed", 1, "seed of the first run of each case")
 	flags.IntVar(&f.overhead, "overhead", 0, "instead, time `NODES` nodes without tasks and with ten for each")
+	addJobs(cmd, &f.Jobs, "runs")
 	acceptAliases(cmd, map[string]string{"worker-hosts": "workers", "runs": "repeat"})
 	return cmd
 }

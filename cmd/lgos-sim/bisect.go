@@ -41,6 +41,7 @@ two ends are not good and bad, or skipped commits leave several candidates; 3 us
 	fs.StringVar(&f.Bad, "bad", "HEAD", "a later `REVISION` whose node fails")
 	fs.StringVar(&f.Checker, "checker", "", "look for the failure of `CHECKER`, or of a property (default: the first)")
 	f.replay.addForSeed(fs)
+	addJobs(cmd, &f.Jobs, "runs of one commit")
 	return cmd
 }
 

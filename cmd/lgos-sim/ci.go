@@ -102,17 +102,21 @@ See docs/guide/ci.md for an introduction, and docs/reference/ci.md for the detai
 
 // run writes and publishes the report however ci ends, as long as --out can take it.
 func (f *ciFlags) run(cmd *cobra.Command, args []string) error {
+	release, err := claimOut(cmd, f.Out, ciClaim(f.Commit, f.Seed, f.shard))
+	if err != nil {
+		return err
+	}
+	defer release()
 	p := newPrinter(cmd.OutOrStdout())
 	r, cause := f.test(cmd, p, args)
 	began := r != nil
 	if !began {
-		var err error
 		r, err = ci.Aborted(f.Options, cause)
 		if err != nil {
 			return cause
 		}
 	}
-	err := r.Write(f.Out)
+	err = r.Write(f.Out)
 	if err == nil {
 		err = f.publish(cmd.OutOrStdout(), r) // the printer would disarm the annotations
 	}
@@ -341,6 +345,9 @@ func (f *ciFlags) options(stderr io.Writer, args []string) (err error) {
 	}
 	if f.Plans, err = ci.ReadPlans(f.plans); err != nil {
 		return err
+	}
+	if f.plans != "" {
+		f.Notes = append(f.Notes, leftOutOf(f.plans)...)
 	}
 	f.Today = time.Now()
 	if f.known != "" {

@@ -15,7 +15,7 @@ import (
 
 func newCompare() *cobra.Command {
 	var seeds string
-	var nodes, runs int
+	var nodes, runs, jobs int
 	cmd := &cobra.Command{
 		Use:   "compare SCENARIO SYSTEM…",
 		Short: "Run one workload with the same faults on LGOS and on other systems",
@@ -49,7 +49,7 @@ Exits 0 whatever the systems violate, and 2 if a run broke or could not be check
 			}
 			status := newStatusLine(cmd.ErrOrStderr())
 			set := scenarios.Settings{Nodes: nodes, Stop: interrupted(cmd.Context())}
-			c, err := systems.Compare(all[0], all[1:], list, set, status.show)
+			c, err := systems.Compare(all[0], all[1:], list, set, jobs, status.show)
 			status.clear()
 			if errors.Is(err, systems.ErrUnchecked) {
 				return exit{exitNotGreen, err.Error()}
@@ -63,5 +63,6 @@ Exits 0 whatever the systems violate, and 2 if a run broke or could not be check
 	cmd.Flags().StringVar(&seeds, "seeds", "1..5", "the `SEEDS` of each system's runs, such as 1..20")
 	cmd.Flags().IntVar(&runs, "runs", 0, "run each system with the seeds 1 to `N`")
 	cmd.Flags().IntVar(&nodes, "nodes", 0, "number of nodes (default: the scenario's)")
+	addJobs(cmd, &jobs, "runs")
 	return cmd
 }

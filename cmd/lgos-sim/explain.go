@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/explain"
@@ -56,6 +57,11 @@ violation, or both builds behave the same; 3 usage or setup error.`,
 				return fmt.Errorf("--moments %d, --tries %d: give 0 or 2 to 1000 moments, and 1 to 1000 tries", opts.Moments, opts.Tries)
 			}
 			out = cmp.Or(out, explainDir(t))
+			release, err := claimOut(cmd, out, claim.Claim{Own: []string{pageName}})
+			if err != nil {
+				return err
+			}
+			defer release()
 			file := filepath.Join(out, pageName)
 			err = derived.Remove(file, runInputs(args[0], t))
 			if err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -77,6 +78,11 @@ func (f *exploreFlags) run(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
+	release, err := claimOut(cmd, folder, claim.Claim{Own: []string{"explored-N.yaml"}})
+	if err != nil {
+		return err
+	}
+	defer release()
 	inputs := runInputs(arg, t)
 	err = removeExplored(folder, inputs)
 	if err != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -42,7 +43,8 @@ func TestBenchFailsOnVirtualDelay(t *testing.T) {
 	}
 }
 
-// TestBenchGatesAgainstABaseline checks the gate's three outcomes, and that a baseline of an edited scenario is refused.
+// TestBenchGatesAgainstABaseline checks the gate's three outcomes, that only a pass replaces its baseline, and
+// that a baseline of an edited scenario is refused.
 func TestBenchGatesAgainstABaseline(t *testing.T) {
 	withFasterBuild(t)
 	const line = "bench gossip --scenario s.yaml --strategy plumtree "
@@ -74,8 +76,15 @@ func TestBenchGatesAgainstABaseline(t *testing.T) {
 	}
 	rewrite("half.json", func(results.Measure) bool { return false })
 	rewrite("v0.5.json", func(m results.Measure) bool { return m.Name == "scenario" || strings.HasSuffix(m.Name, "by round") })
-	compare("twice the bytes", "--rounds 8 --compare half.json", exitFail, "/bytes per delivery")
-	compare("at one seed", "--rounds 1 --compare v0.5.json", exitNotGreen, "save the baseline with more --rounds")
+	before := contents(t)
+	compare("twice the bytes", "--rounds 8 --compare half.json --save ./half.json", exitFail, "/bytes per delivery")
+	compare("at one seed", "--rounds 1 --compare v0.5.json --save v0.5.json", exitNotGreen, "save the baseline with more --rounds")
+	compare("no row in common", "--rounds 1 --nodes 5 --compare half.json --save half.json", exitUsage, "kept the baseline in half.json")
+	if !maps.Equal(contents(t), before) {
+		t.Error("a gate that did not pass has replaced its baseline")
+	}
+	compare("saved elsewhere", "--rounds 1 --compare v0.5.json --save history.json", exitNotGreen, "in history.json")
+	compare("a pass", "--rounds 1 --compare history.json --save history.json", exitPass, "rounds each, in history.json")
 	text, err := os.ReadFile("s.yaml")
 	if err != nil {
 		t.Fatal(err)

@@ -54,18 +54,18 @@ func withdrawVerdicts(root *cobra.Command, args []string, mistake error) error {
 	if line.Changed("help") {
 		return nil
 	}
-	errs := []error{line.removeJSON()}
+	errs := []error{line.removeJSON(cmd)}
 	if file := line.value("junit"); holdsJUnit(file) {
-		errs = append(errs, markJUnitUnfinished(file, mistake.Error()))
+		errs = append(errs, unlessInUse(cmd, file, func() error { return markJUnitUnfinished(file, mistake.Error()) }))
 	}
 	if cmd.Name() == "ci" {
-		errs = append(errs, line.withdrawCIReport(mistake))
+		errs = append(errs, line.withdrawCIReport(cmd, mistake))
 	}
 	return errors.Join(errs...)
 }
 
 // removeJSON removes the file of --json, unless another word of the command line leads to it too.
-func (l unparsedLine) removeJSON() error {
+func (l unparsedLine) removeJSON(cmd *cobra.Command) error {
 	file := l.value("json")
 	if file == "-" && l.NArg() == 1 { // as the benchmarks read --json FILE
 		file = l.Arg(0)
@@ -83,11 +83,21 @@ func (l unparsedLine) removeJSON() error {
 	if mentions > 1 {
 		return nil
 	}
-	err := derived.Remove(file, nil)
+	err := unlessInUse(cmd, file, func() error { return derived.Remove(file, nil) })
 	if err != nil {
 		return fmt.Errorf("--json %s: %w", file, err)
 	}
 	return nil
+}
+
+// unlessInUse calls replace unless a running command writes the file, which then is not an earlier result.
+func unlessInUse(cmd *cobra.Command, file string, replace func() error) error {
+	release, err := claimFile(cmd, "", file)
+	if err != nil {
+		return nil
+	}
+	defer release()
+	return replace()
 }
 
 func holdsJSON(file string) bool {

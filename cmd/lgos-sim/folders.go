@@ -3,8 +3,6 @@ package main
 import (
 	"fmt"
 	"io"
-	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,11 +10,12 @@ import (
 
 	"github.com/goccy/go-yaml/ast"
 
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 // expandFolders replaces each folder among the arguments with the scenario files in it and in its subfolders, sorted. The
-// @SEED or :NODES of a folder applies to each of its files. YAML files that are not scenarios are left out with a note.
+// @SEED or :NODES of a folder applies to each of its files. Other files are left out with a note.
 func expandFolders(notes io.Writer, args []string) ([]string, error) {
 	var expanded []string
 	fileOf := map[string]string{} // by scenario name
@@ -34,7 +33,7 @@ func expandFolders(notes io.Writer, args []string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		printLeftOut(notes, files)
+		printNotes(notes, listingOf(files).Notes())
 		files = slices.DeleteFunc(files, func(f folderFile) bool { return f.leftOut != "" })
 		if len(files) == 0 {
 			return nil, fmt.Errorf("%s holds no scenario in a .yaml or .yml file; lgos-sim new writes one", dir)
@@ -71,45 +70,38 @@ func isFolder(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-// folderFile is a YAML file in a folder. One with mistakes counts as a scenario, so that the command reports them.
+// folderFile is a file in a folder. A YAML file with mistakes counts as a scenario, so that the command reports them.
 type folderFile struct {
 	path    string
 	name    string // of its scenario; empty if it does not load
 	leftOut string // why it is not taken for a scenario; empty if it is
 }
 
-// readFolder lists and classifies the YAML files under dir, sorted by path.
-func readFolder(dir string) ([]folderFile, error) {
-	var files []folderFile
+var scenarioFiles = folder.Kind{Extensions: folder.YAML.Extensions, Subfolders: true}
+
+// readFolder lists and classifies the files under dir, sorted by path. It omits the data and the programs of its scenarios,
+// unless they could be taken for scenarios.
+func readFolder(dir string) (files []folderFile, err error) {
+	listing, err := scenarioFiles.List(dir)
 	mentioned := map[string]bool{} // paths that a scenario may refer to
-	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, e fs.DirEntry, err error) error {
-		f := folderFile{path: filepath.Join(dir, filepath.FromSlash(name))}
-		hidden := strings.Contains("/"+name, "/.") && name != "."
-		switch ext := strings.ToLower(filepath.Ext(name)); {
-		case err != nil && !hidden:
-			return fmt.Errorf("%s: %w", f.path, cause(err))
-		case err != nil || e.IsDir():
-			return nil
-		case !hidden && e.Type() == fs.ModeSymlink && isFolder(f.path):
-			f.leftOut = "a link to a folder"
-		case ext != ".yaml" && ext != ".yml":
-			return nil
-		case hidden:
-			f.leftOut = "hidden"
-		default:
+	for _, e := range listing {
+		f := folderFile{path: e.Path, leftOut: e.LeftOut}
+		if f.leftOut == "" {
 			f.classify(mentioned)
 		}
 		files = append(files, f)
-		return nil
+	}
+	files = slices.DeleteFunc(files, func(f folderFile) bool {
+		return mentioned[f.path] && !scenarioFiles.Matches(f.path) && !isFolder(f.path)
 	})
 	for i, f := range files {
-		if f.name == "" && f.leftOut == "" && mentioned[f.path] {
+		switch {
+		case f.name == "" && f.leftOut == "" && mentioned[f.path]:
 			files[i].leftOut = "data of a scenario"
+		case strings.EqualFold(filepath.Ext(f.path), ".json"):
+			files[i].leftOut = "JSON, which is read as a scenario only if you name the file"
 		}
 	}
-	slices.SortFunc(files, func(a, b folderFile) int {
-		return strings.Compare(filepath.ToSlash(a.path), filepath.ToSlash(b.path))
-	})
 	return files, err
 }
 
@@ -186,23 +178,15 @@ func stringsIn(body ast.Node) (texts []string) {
 	return texts
 }
 
-// leftOutShown is how many files a note names.
-const leftOutShown = 3
-
-// printLeftOut prints one note for each reason why files were left out.
-func printLeftOut(w io.Writer, files []folderFile) {
-	paths := map[string][]string{} // by reason
+func listingOf(files []folderFile) (l folder.Listing) {
 	for _, f := range files {
-		if f.leftOut != "" {
-			paths[f.leftOut] = append(paths[f.leftOut], f.path)
-		}
+		l = append(l, folder.Entry{Path: f.path, LeftOut: f.leftOut})
 	}
-	for _, reason := range slices.Sorted(maps.Keys(paths)) {
-		list := paths[reason]
-		text := strings.Join(list[:min(len(list), leftOutShown)], ", ")
-		if len(list) > leftOutShown {
-			text += " and " + plural(len(list)-leftOutShown, "more file")
-		}
-		printError(w, "note: left out "+text+": "+reason)
+	return l
+}
+
+func printNotes(w io.Writer, notes []string) {
+	for _, note := range notes {
+		printError(w, "note: "+note)
 	}
 }

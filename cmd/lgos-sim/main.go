@@ -141,6 +141,7 @@ Exit codes: 0 pass; 1 fail; 2 vacuous, unknown or invalid; 3 usage or setup erro
 	root.AddCommand(tools()...)
 	groupCommands(root)
 	addAllowExec(root)
+	addFileClaims(root)
 	addSynonyms(root)
 	addCompletions(root)
 	useTypedValues(root)

@@ -45,6 +45,9 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 				return err
 			}
 			warnOfIgnored(cmd, noEffect{a.DryRun, "seeds score skip-tests", "with --dry-run, which tests nothing"})
+			if !auto {
+				printNotes(cmd.ErrOrStderr(), leftOutOf(args[0]))
+			}
 			o.Context = cmd.Context()
 			if isTerminal(cmd.ErrOrStderr()) {
 				o.Say = func(what string) { fmt.Fprintln(cmd.ErrOrStderr(), "… "+what) }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -45,6 +46,33 @@ func TestOversizedFiles(t *testing.T) {
 		}
 		if allocated := after.TotalAlloc - before.TotalAlloc; allocated > mostAllocated {
 			t.Errorf("lgos-sim %s allocated %d MiB", line, allocated>>20)
+		}
+	}
+}
+
+// TestEveryYAMLFileHasTheLimits gives each reader of YAML what would take the parser quadratic time.
+func TestEveryYAMLFileHasTheLimits(t *testing.T) {
+	var keys strings.Builder
+	for i := range 5000 {
+		fmt.Fprintf(&keys, "k%d: 1\n", i)
+	}
+	for says, text := range map[string]string{
+		"at most 32 brackets": "a: " + strings.Repeat("[", 50_000),
+		"at most 4096 keys":   keys.String(),
+		"without a value":     "a:\n" + strings.Repeat("-\n", 5000),
+	} {
+		enterFolder(t, map[string]string{
+			"f/bad.yaml": text, "plan.yaml": "lgos-sim-plan: 1\n" + text, "s.yaml": tinyScenario, "go.mod": "module m\n",
+			"device.yaml": tinyScenario + "groups: [{name: all, role: owner, device: f/bad.yaml}]\n",
+		})
+		for _, line := range []string{
+			"check f/bad.yaml", "check f", "replay plan.yaml", "run device.yaml", "mutants f", "ci s.yaml --commit abcdef0 --known f/bad.yaml",
+			"mutants --auto node/op --explained f/bad.yaml",
+		} {
+			code, out, errs := command(t, strings.Fields(line)...)
+			if code != exitUsage || !strings.Contains(strings.Join(strings.Fields(out+errs), " "), says) {
+				t.Errorf("lgos-sim %s: want exit 3 and %q, got %d:\n%.500s", line, says, code, out+errs)
+			}
 		}
 	}
 }

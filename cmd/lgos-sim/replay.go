@@ -35,6 +35,7 @@ type replayFlags struct {
 
 	ignoreRecord bool
 	luck, out    string
+	jobs         int
 }
 
 func newReplay() *cobra.Command {
@@ -77,6 +78,7 @@ step has its recorded digest, and 1 at the first that does not. --until also tak
 	cmd.Flags().BoolVar(&f.ignoreRecord, "ignore-record", false, "do not compare with the record, but exit as run does; to test a fix")
 	cmd.Flags().StringVar(&f.luck, "luck", "", "run with every network seed of `SEEDS`, such as 1..20 or 1,2,3")
 	cmd.Flags().StringVar(&f.out, "out", "", "with --luck: save the plan of each run that does not pass in `FOLDER`")
+	addJobs(cmd, &f.jobs, "runs of --luck")
 	f.against.add(cmd.Flags())
 	f.noExcuse.add(cmd.Flags())
 	f.enforce.add(cmd.Flags())
@@ -118,7 +120,7 @@ func (f *replayFlags) run(cmd *cobra.Command, arg string) error {
 	if f.luck != "" {
 		return f.runNetworkSeeds(cmd, arg)
 	}
-	warnOfIgnored(cmd, noEffect{f.out != "", "out", "without --luck"})
+	warnOfIgnored(cmd, noEffect{f.out != "", "out", "without --luck"}, noEffect{f.jobs > 1, "jobs", "without --luck"})
 	if isRecording(arg) {
 		return f.replayRecording(cmd, arg)
 	}

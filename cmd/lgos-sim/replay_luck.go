@@ -10,7 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/internal/text/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -46,6 +48,11 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 	if err != nil {
 		return err
 	}
+	release, err := claimOut(cmd, f.out, claim.Claim{Own: []string{"luck-N.yaml"}})
+	if err != nil {
+		return err
+	}
+	defer release()
 	inputs := runInputs(arg, t)
 	err = f.removeSavedPlans(inputs)
 	if err != nil {
@@ -65,19 +72,15 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 	p.Writer = m
 	noteChangesForLuck(p, t.plan)
 	var records []*results.Record
-	for _, seed := range seeds {
-		plan := t.plan.WithNetworkSeed(seed)
-		update, end := showRun(m, fmt.Sprint("network seed ", seed))
-		set.Progress = update
-		o, err := plan.Run(set)
-		end()
+	run := func(seed uint64) (*luckRun, error) { return runWithNetworkSeed(t.plan, seed, set, m) }
+	for r, err := range inorder.Map(seeds, f.jobs, run) {
 		if err != nil {
 			return err
 		}
-		record := o.Record // a copy: a pointer into the outcome would keep all of it
+		record := r.record
 		record.Strict = t.record != nil && t.record.Strict
 		records = append(records, &record)
-		err = f.reportNetworkSeed(p, &record, o.Plan, inputs)
+		err = f.reportNetworkSeed(p, &record, r.plan, inputs)
 		if err != nil {
 			return err
 		}
@@ -86,6 +89,24 @@ func (f *replayFlags) runNetworkSeeds(cmd *cobra.Command, arg string) error {
 		}
 	}
 	return f.concludeNetworkSeeds(p, records, len(seeds), t.plan.Generated())
+}
+
+// luckRun is what is kept of a run. Its whole outcome would keep all its nodes.
+type luckRun struct {
+	record results.Record
+	plan   []byte
+}
+
+func runWithNetworkSeed(p *scenarios.PlanFile, seed uint64, set scenarios.Settings, m meter.Meter) (*luckRun, error) {
+	update, end := showRun(m, fmt.Sprint("network seed ", seed))
+	defer end()
+	set.Progress = update
+	plan := p.WithNetworkSeed(seed)
+	o, err := plan.Run(set)
+	if err != nil {
+		return nil, err
+	}
+	return &luckRun{o.Record, o.Plan}, nil
 }
 
 // removeSavedPlans removes the plans that an earlier replay saved in --out, so that they cannot pass for new failures.

@@ -132,6 +132,7 @@ func (f *runFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
+	defer order.release()
 	jobs, set, out := order.jobs, order.set, order.out
 	several := len(jobs) > 1
 	defer tuneGC(f.firstGCPercent(jobs), set.Limits.MaxMem)()

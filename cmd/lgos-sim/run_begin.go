@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/run/memlimit"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -24,6 +25,8 @@ type workOrder struct {
 	set    scenarios.Settings
 	out    string
 	inputs []string // the files that the jobs read
+
+	release func() // ends the claim on the results
 }
 
 // prepare reads the scenarios, and checks the flags and the outputs.
@@ -105,13 +108,32 @@ func (f *runFlags) begin(cmd *cobra.Command, args []string) (*workOrder, error) 
 		}
 	}
 	order, err := f.prepare(cmd, args)
+	if err == nil {
+		order.release, err = claimOut(cmd, order.out, runClaim(order.jobs))
+	}
 	if err != nil && replaceAtOnce {
 		return nil, firstError(err, markJUnitUnfinished(f.junit, err.Error()))
 	}
 	if err != nil {
 		return nil, err
 	}
-	return order, errors.Join(markJUnitUnfinished(f.junit, stillRunning), removeEarlierRuns(order.jobs, order.out, order.inputs))
+	err = errors.Join(markJUnitUnfinished(f.junit, stillRunning), removeEarlierRuns(order.jobs, order.out, order.inputs))
+	if err != nil {
+		order.release()
+	}
+	return order, err
+}
+
+// runClaim returns the claim of run. Commands that each make several runs add them to one index.
+func runClaim(jobs []job) claim.Claim {
+	if len(jobs) == 1 {
+		return claim.Claim{Own: []string{results.FileName, results.ReportName}}
+	}
+	c := claim.Claim{Shared: []string{indexName, results.ReportName}, Team: "run"}
+	for _, j := range jobs {
+		c.Own = append(c.Own, j.folderName()+"/"+results.FileName)
+	}
+	return c
 }
 
 // markJUnitUnfinished replaces a JUnit file, if one is named, with a single error.

@@ -74,6 +74,13 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		return err
 	}
 	f.out = cmp.Or(f.out, filepath.Join(t.folder(), shrunkName))
+	if !cmd.Flags().Changed("out") { // otherwise it is claimed already
+		release, err := claimFile(cmd, "out", f.out)
+		if err != nil {
+			return err
+		}
+		defer release()
+	}
 	inputs := runInputs(arg, t)
 	storyFile := filepath.Join(filepath.Dir(f.out), storyName)
 	err = errors.Join(derived.RemoveUnedited(f.out, inputs), removeOutputs(cmd, "json"))

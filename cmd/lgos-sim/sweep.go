@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/text/meter"
 	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
@@ -151,11 +152,16 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if os.Getenv("GOGC") == "" {
 		defer debug.SetGCPercent(debug.SetGCPercent(scenarios.GCPercent))
 	}
+	if f.only != "" && !f.probes() { // it replaces nothing of a sweep, whose finding it may repeat at once
+		return f.runOnly(cmd.Context(), p, &o, args)
+	}
+	release, err := claimOut(cmd, f.out, claim.Claim{Own: []string{results.ReportName}})
+	if err != nil {
+		return err
+	}
+	defer release()
 	if f.probes() {
 		return f.runProbed(cmd.Context(), p, &o)
-	}
-	if f.only != "" {
-		return f.runOnly(cmd.Context(), p, &o, args)
 	}
 	if err := outputFolder("out", f.out, []string{search.HistoryName, unreachedName, excusesName, results.ReportName}, o.InputFiles); err != nil {
 		return err

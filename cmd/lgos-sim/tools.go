@@ -11,6 +11,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
+	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -44,12 +46,32 @@ func ciOutputs(cmd *cobra.Command, args []string) error {
 	return outputFolder("out", cmd.Flag("out").Value.String(), replaced, append(flagInputs(cmd, "known", "plans"), args...))
 }
 
+// ciClaim returns the claim of a ci with these flags. The shards of one ci merge their reports, so they share them.
+func ciClaim(commit string, seed uint64, shardFlag string) claim.Claim {
+	reports := []string{ci.JUnitName, ci.SummaryName, ci.QualityName, results.ReportName}
+	shard, err := ci.ParseShard(shardFlag)
+	if err != nil || shard.Count == 1 {
+		return claim.Claim{Own: reports}
+	}
+	ofCommit, _ := ci.Seed(cmp.Or(commit, scenarios.Build().Commit)) // ci reports a malformed one
+	return claim.Claim{
+		Own:    []string{fmt.Sprintf("shard %d of %d", shard.Index, shard.Count)},
+		Shared: reports,
+		Team:   fmt.Sprint("ci ", ofCommit, cmp.Or(seed, ofCommit), shard.Count),
+	}
+}
+
 // withdrawCIReport replaces the report of an earlier ci in --out with one of the mistake. Its findings stay, since they may be inputs.
-func (l unparsedLine) withdrawCIReport(mistake error) error {
+func (l unparsedLine) withdrawCIReport(cmd *cobra.Command, mistake error) error {
 	out := l.value("out")
 	if !holdsJUnit(filepath.Join(out, ci.JUnitName)) || !bytes.HasPrefix(headOf(filepath.Join(out, ci.SummaryName)), []byte("# lgos-sim")) {
 		return nil
 	}
+	release, err := claimOut(cmd, out, ciClaim(l.value("commit"), 0, l.value("shard")))
+	if err != nil {
+		return nil // the report is not an earlier one
+	}
+	defer release()
 	report := ci.Report{Commit: cmp.Or(l.value("commit"), scenarios.Build().Commit), Nodes: ci.SmallNodes, Error: mistake.Error()}
 	report.Seed, _ = ci.Seed(report.Commit) // 0 if the commit is a mistake too
 	shard, err := ci.ParseShard(l.value("shard"))
@@ -98,4 +120,10 @@ func shrinkOutputs(cmd *cobra.Command, args []string) error {
 		}
 	}
 	return outputFiles(cmd, inputs, "out", "json")
+}
+
+// leftOutOf returns the notes about a folder of plans or mutants.
+func leftOutOf(dir string) []string {
+	listing, _ := folder.YAML.List(dir) // reading its files reports the error
+	return listing.Notes()
 }

@@ -15,7 +15,7 @@ import (
 // tools returns nothing in the lean build, which is built once per mutant. The tools would double its build time.
 func tools() []*cobra.Command { return nil }
 
-func (unparsedLine) withdrawCIReport(error) error { return nil }
+func (unparsedLine) withdrawCIReport(*cobra.Command, error) error { return nil }
 
 func parting(context.Context, *target, string, scenarios.Settings) (*results.Verdict, error) {
 	return nil, errors.New("this build cannot compare with another: build it without -tags lean")

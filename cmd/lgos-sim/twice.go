@@ -17,17 +17,22 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
+type twiceFlags struct {
+	seed                 uint64
+	nodes, workers, jobs int
+	set                  []string
+	device, reuse        string
+	judge                bool
+	against              againstFlags
+}
+
 func newTwice() *cobra.Command {
-	var seed uint64
-	var nodes, workers int
-	var set []string
-	var device, reuse string
-	var judge bool
-	var against againstFlags
+	f := &twiceFlags{}
 	cmd := &cobra.Command{
 		Use:   "twice NAME|FILE…",
 		Short: "Check determinism: run a scenario in two processes and compare",
@@ -38,101 +43,130 @@ prints the outcome of the run, which decides the exit code only with --judge.
 With --reuse FOLDER, a record in FOLDER/NAME-SEED with the same number of nodes takes the place of
 the first process. This build must have saved it, with run and without --workers.`,
 		Args: cobra.MinimumNArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := checkWorkers(scenarios.Settings{Workers: workers}); err != nil {
-				return err
-			}
-			if _, err := against.pin(); err != nil {
-				return err
-			}
-			if reuse != "" && !isFolder(reuse) {
-				return fmt.Errorf("--reuse %s: there is no such folder; give the --out of an earlier run of several scenarios", reuse)
-			}
-			overrides, err := parseSet(set)
-			if err != nil {
-				return err
-			}
-			settings := scenarios.Settings{Seed: seed, Nodes: nodes, Set: overrides}
-			against.apply(&settings)
-			dir, err := os.MkdirTemp("", "lgos-sim-twice-")
-			if err != nil {
-				return err
-			}
-			defer os.RemoveAll(dir)
-			p := newPrinter(cmd.OutOrStdout())
-			var counted []results.Result
-			message := ""
-			for i, name := range args {
-				s, err := findScenario(name)
-				err = cmp.Or(err, scenarios.CheckExec(s))
-				if err != nil {
-					return err
-				}
-				seed := seedFor(cmd, name, s, seed)
-				settings.Seed = seed
-				warnOfSettings(cmd, s, settings)
-				flags := []string{"run", name, "--seed", strconv.FormatUint(seed, 10), "--nodes", strconv.Itoa(nodes), "--device", device}
-				flags = slices.Concat(flags, against.args(), execArgs())
-				for _, kv := range set {
-					flags = append(flags, "--set", kv)
-				}
-				var records [2]*results.Record
-				var folders [2]string
-				var errs [2]error
-				var both sync.WaitGroup
-				folders[0] = filepath.Join(reuse, job{scenario: s, seed: seed}.folderName())
-				if reuse != "" {
-					records[0], err = savedRun(folders[0], cmp.Or(nodes, s.Nodes))
-					if err != nil {
-						return err
-					}
-				}
-				reused := records[0] != nil
-				for k := range records {
-					if k == 0 && reused {
-						continue
-					}
-					folders[k] = filepath.Join(dir, fmt.Sprintf("%d-%d", i, k))
-					line := append(slices.Clone(flags), "--workers", strconv.Itoa(k*workers))
-					both.Go(func() { records[k], errs[k] = runSubprocess(cmd.Context(), folders[k], 1+k*max(1, workers-1), line) })
-				}
-				both.Wait()
-				if err := cmp.Or(errs[:]...); err != nil {
-					return err
-				}
-				if reused {
-					if err := checkSameRun(folders[0], records[0], records[1]); err != nil {
-						return err
-					}
-				}
-				if why := recordDifference(records[0], records[1]); why != "" {
-					p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), s.Name), why+firstDifferingStep(folders))
-					counted = append(counted, results.Result{Outcome: results.Fail})
-					message = "the two processes gave different results"
-					continue
-				}
-				result := records[0].Result()
-				p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Decide(result), 7), s.Name), describeAgreement(records[0]))
-				if records[0].Grade().Outcome != results.Pass {
-					fmt.Fprintln(p, "        replay  "+records[0].Command())
-				}
-				if !judge && records[0].Problem.Code != results.Unmixed { // an unmixed run did not compare what was asked for
-					result = results.Result{Outcome: results.Pass}
-				}
-				counted = append(counted, result)
-			}
-			return exitFor(results.Decide(counted...), cmp.Or(message, "a run did not have the expected outcome"))
-		},
+		RunE: f.run,
 	}
-	cmd.Flags().Uint64Var(&seed, "seed", 1, seedUsage)
-	cmd.Flags().IntVar(&nodes, "nodes", 0, "number of nodes (default: the scenario's)")
-	cmd.Flags().IntVar(&workers, "workers", 2, "threads of the second process; 0 uses the sequential engine")
-	cmd.Flags().StringArrayVar(&set, "set", nil, "override a setting, as `KEY=VALUE`")
-	cmd.Flags().StringVar(&device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
-	cmd.Flags().StringVar(&reuse, "reuse", "", "take the sequential runs from `FOLDER`, where it has them")
-	against.add(cmd.Flags())
-	cmd.Flags().BoolVar(&judge, "judge", false, "also exit as run does if the outcome is not the expected one")
+	cmd.Flags().Uint64Var(&f.seed, "seed", 1, seedUsage)
+	cmd.Flags().IntVar(&f.nodes, "nodes", 0, "number of nodes (default: the scenario's)")
+	cmd.Flags().IntVar(&f.workers, "workers", 2, "threads of the second process; 0 uses the sequential engine")
+	cmd.Flags().StringArrayVar(&f.set, "set", nil, "override a setting, as `KEY=VALUE`")
+	cmd.Flags().StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
+	cmd.Flags().StringVar(&f.reuse, "reuse", "", "take the sequential runs from `FOLDER`, where it has them")
+	f.against.add(cmd.Flags())
+	cmd.Flags().BoolVar(&f.judge, "judge", false, "also exit as run does if the outcome is not the expected one")
+	addJobs(cmd, &f.jobs, "scenarios, each with two processes")
 	return cmd
+}
+
+// twoRuns is one scenario's two runs.
+type twoRuns struct {
+	job
+	line    []string // the arguments of both processes
+	folders [2]string
+	records [2]*results.Record
+}
+
+func (f *twiceFlags) run(cmd *cobra.Command, args []string) error {
+	dir, err := os.MkdirTemp("", "lgos-sim-twice-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	pairs, err := f.listPairs(cmd, args, dir)
+	if err != nil {
+		return err
+	}
+	p := newPrinter(cmd.OutOrStdout())
+	var counted []results.Result
+	message := "a run did not have the expected outcome"
+	for pair, err := range inorder.Map(pairs, f.jobs, func(pair twoRuns) (twoRuns, error) { return f.runBoth(cmd.Context(), pair) }) {
+		if err != nil {
+			return err
+		}
+		r := pair.records[0]
+		if why := recordDifference(r, pair.records[1]); why != "" {
+			p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Fail, 7), pair.scenario.Name), why+firstDifferingStep(pair.folders))
+			counted = append(counted, results.Result{Outcome: results.Fail})
+			message = "the two processes gave different results"
+			continue
+		}
+		result := r.Result()
+		p.row(fmt.Sprintf("%s %-18s ", p.mark(results.Decide(result), 7), pair.scenario.Name), describeAgreement(r))
+		if r.Grade().Outcome != results.Pass {
+			fmt.Fprintln(p, "        replay  "+r.Command())
+		}
+		if !f.judge && r.Problem.Code != results.Unmixed { // an unmixed run did not compare what was asked for
+			result = results.Result{Outcome: results.Pass}
+		}
+		counted = append(counted, result)
+	}
+	return exitFor(results.Decide(counted...), message)
+}
+
+// listPairs checks the flags, and reads the scenarios. Their runs will be saved in dir.
+func (f *twiceFlags) listPairs(cmd *cobra.Command, args []string, dir string) (pairs []twoRuns, err error) {
+	if err := checkWorkers(scenarios.Settings{Workers: f.workers}); err != nil {
+		return nil, err
+	}
+	if _, err := f.against.pin(); err != nil {
+		return nil, err
+	}
+	if f.reuse != "" && !isFolder(f.reuse) {
+		return nil, fmt.Errorf("--reuse %s: there is no such folder; give the --out of an earlier run of several scenarios", f.reuse)
+	}
+	settings := scenarios.Settings{Nodes: f.nodes}
+	settings.Set, err = parseSet(f.set)
+	if err != nil {
+		return nil, err
+	}
+	f.against.apply(&settings)
+	for i, name := range args {
+		s, err := findScenario(name)
+		err = cmp.Or(err, scenarios.CheckExec(s))
+		if err != nil {
+			return nil, err
+		}
+		settings.Seed = seedFor(cmd, name, s, f.seed)
+		warnOfSettings(cmd, s, settings)
+		pair := twoRuns{job: job{scenario: s, seed: settings.Seed}}
+		pair.line = []string{"run", name, "--seed", strconv.FormatUint(pair.seed, 10), "--nodes", strconv.Itoa(f.nodes), "--device", f.device}
+		pair.line = slices.Concat(pair.line, f.against.args(), execArgs())
+		for _, kv := range f.set {
+			pair.line = append(pair.line, "--set", kv)
+		}
+		for k := range pair.folders {
+			pair.folders[k] = filepath.Join(dir, fmt.Sprintf("%d-%d", i, k))
+		}
+		pairs = append(pairs, pair)
+	}
+	return pairs, nil
+}
+
+// runBoth returns a pair with its records.
+func (f *twiceFlags) runBoth(ctx context.Context, pair twoRuns) (_ twoRuns, err error) {
+	saved := filepath.Join(f.reuse, pair.folderName())
+	if f.reuse != "" {
+		pair.records[0], err = savedRun(saved, cmp.Or(f.nodes, pair.scenario.Nodes))
+		if err != nil {
+			return pair, err
+		}
+	}
+	reused := pair.records[0] != nil
+	var errs [2]error
+	var both sync.WaitGroup
+	for k := range pair.records {
+		if k == 0 && reused {
+			pair.folders[0] = saved
+			continue
+		}
+		line := append(slices.Clone(pair.line), "--workers", strconv.Itoa(k*f.workers))
+		both.Go(func() { pair.records[k], errs[k] = runSubprocess(ctx, pair.folders[k], 1+k*max(1, f.workers-1), line) })
+	}
+	both.Wait()
+	err = cmp.Or(errs[:]...)
+	if err == nil && reused {
+		err = checkSameRun(saved, pair.records[0], pair.records[1])
+	}
+	return pair, err
 }
 
 // savedRun returns the record in a folder, or nil if there is none with that number of nodes.

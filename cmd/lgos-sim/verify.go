@@ -64,7 +64,7 @@ func namesRecordings(arg string) bool {
 		return false
 	}
 	_, recordErr := os.Stat(filepath.Join(arg, results.FileName))
-	_, err = realrun.Files(arg)
+	_, err = realrun.List(arg)
 	return recordErr != nil && err == nil
 }
 
@@ -75,11 +75,12 @@ func openRecordings(cmd *cobra.Command, paths ...string) (*realrun.Run, error) {
 			return nil, fmt.Errorf("a recording fixes its node and all inputs: remove --%s", flag)
 		}
 	}
-	files, err := realrun.Files(paths...)
+	listing, err := realrun.List(paths...)
 	if err != nil {
 		return nil, err
 	}
-	run, err := realrun.Open(cmd.Context(), files)
+	printNotes(cmd.ErrOrStderr(), listing.Notes())
+	run, err := realrun.Open(cmd.Context(), listing.Files())
 	if errors.Is(err, realrun.ErrDiffers) {
 		return nil, exit{exitNotGreen, err.Error()}
 	}

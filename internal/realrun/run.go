@@ -9,11 +9,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/internal/live/recording"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -45,32 +44,27 @@ type Host struct {
 	Gap     bool // it has made steps that no recording holds
 }
 
-// Files returns the recordings that some paths name: each file, and those directly in each folder.
-func Files(paths ...string) (files []string, err error) {
+// List returns the recordings that some paths name, which are each file and those directly in each folder, and what else is there.
+func List(paths ...string) (all folder.Listing, err error) {
 	for _, path := range paths {
 		info, err := os.Stat(path)
 		if err != nil {
 			return nil, err
 		}
 		if !info.IsDir() {
-			files = append(files, path)
+			all = append(all, folder.Entry{Path: path})
 			continue
 		}
-		entries, err := os.ReadDir(path)
+		listing, err := folder.Kind{Extensions: []string{recording.Extension}}.List(path)
 		if err != nil {
 			return nil, err
 		}
-		before := len(files)
-		for _, e := range entries {
-			if strings.HasSuffix(e.Name(), recording.Extension) {
-				files = append(files, filepath.Join(path, e.Name()))
-			}
-		}
-		if len(files) == before {
+		if len(listing.Files()) == 0 {
 			return nil, fmt.Errorf("%s holds no %s file", path, recording.Extension)
 		}
+		all = append(all, listing...)
 	}
-	return files, nil
+	return all, nil
 }
 
 // Open reads recordings, replays each, and merges them.

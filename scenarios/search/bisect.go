@@ -21,6 +21,7 @@ type Bisecting struct {
 	Good, Bad string             // revisions; an empty Bad is HEAD
 	Checker   string             // the checker or property whose failure is sought; empty is the run's first
 	Base      scenarios.Settings // settings that do not affect a digest
+	Jobs      int                // the most runs of one commit at once; 0 means 1
 
 	Begin func(why string, commits int) // receives the failure, and the number of commits that change the node; may be nil
 	Say   func(TriedCommit)             // receives each result; may be nil

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -79,17 +80,24 @@ func (t *buildTrial) try(build string) (CommitVerdict, string) {
 	if err != nil {
 		return SkippedCommit, "it cannot run the plan: " + firstLines(err)
 	}
+	plans := []scenarios.PlanFile{*p}
+	for i := range otherSeeds {
+		plans = append(plans, shrunk.WithOtherSeed(*p, i+1))
+	}
+	type tried struct {
+		record  *results.Record
+		refused map[string]bool
+	}
+	run := func(q scenarios.PlanFile) (x tried, err error) {
+		x.record, x.refused, err = t.run(&q)
+		return x, err
+	}
 	var undecided []string
-	for i := range 1 + otherSeeds {
-		q := *p
-		if i > 0 {
-			q = shrunk.WithOtherSeed(q, i)
-		}
-		r, refused, err := t.run(&q)
+	for x, err := range inorder.Map(plans, t.o.Jobs, run) {
 		if err != nil {
 			return SkippedCommit, "it cannot run the plan: " + firstLines(err)
 		}
-		lacks := t.lacking(refused)
+		r, lacks := x.record, t.lacking(x.refused)
 		why, violated := violates(r, t.kind)
 		switch {
 		case violated && (lacks == "" || !t.kind.Scripted()): // a step or an assertion also fails for want of a request

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -92,6 +93,7 @@ func (d *Director) readCorpus() (list []*reachIndex) {
 	} else if len(files) == 0 {
 		d.say("the corpus %s %s, so the search has no suggestions", d.o.Corpus, whyEmpty(d.o.Corpus))
 	}
+	var others folder.Listing
 	for _, file := range files {
 		var x *reachIndex
 		text, err := bounded.ReadRegular(file, bounded.Limit{Bytes: 256 << 20, Of: "an index of a corpus"})
@@ -103,12 +105,31 @@ func (d *Director) readCorpus() (list []*reachIndex) {
 			d.say("%s is ignored, and you can delete it: %v", file, err)
 		case d.usesGenerator(x.Generator) && x.Nodes == d.o.Nodes: // a recipe is made by the generator of its index
 			list = append(list, x)
+		default:
+			others = append(others, folder.Entry{Path: file, LeftOut: "runs of another generator or size"})
 		}
 	}
-	if !fills && len(files) > 0 && len(list) == 0 {
+	if fills {
+		return list
+	}
+	for _, note := range append(others, strangersIn(d.o.Corpus, files)...).Notes() {
+		d.say("%s", note)
+	}
+	if len(files) > 0 && len(list) == 0 {
 		d.say("the corpus %s has no runs of this generator and size, so the search has no suggestions", d.o.Corpus)
 	}
 	return list
+}
+
+// strangersIn returns what a corpus holds beside its indexes.
+func strangersIn(corpus string, indexes []string) (strangers folder.Listing) {
+	listing, _ := folder.Kind{}.List(corpus) // whyEmpty has explained an error
+	for _, e := range listing {
+		if !slices.Contains(indexes, e.Path) {
+			strangers = append(strangers, folder.Entry{Path: e.Path, LeftOut: "the indexes of a corpus are named " + indexPattern})
+		}
+	}
+	return strangers
 }
 
 // usesGenerator reports whether the search can use an index of a generator. A directed search also takes those of earlier ones.

@@ -330,3 +330,24 @@ func TestNewRunsResembleThoseThatReachedTheBlock(t *testing.T) {
 		t.Errorf("%d of %d new runs reach a block of the launcher, want most, and a share that is undirected", rollouts, fresh)
 	}
 }
+
+func TestCorpusNamesWhatItLeavesOut(t *testing.T) {
+	corpus := t.TempDir()
+	const index = `{"lgos-sim-corpus": 1, "generator": 5, "nodes": %d}`
+	files := map[string]int{"reach-used.json": 0, "reach-other-size.json": 99, "renamed.json": 0, "below/reach-5-0-1.json": 0}
+	for name, nodes := range files {
+		file := filepath.Join(corpus, name)
+		if os.MkdirAll(filepath.Dir(file), 0o755) != nil || os.WriteFile(file, fmt.Appendf(nil, index, nodes), 0o644) != nil {
+			t.Fatal("cannot write", file)
+		}
+	}
+	var notes string
+	d := Director{o: DirectedOptions{Corpus: corpus, Since: "HEAD", Say: func(note string) { notes += note + "\n" }}}
+	d.o.Generator = 5
+	used := d.readCorpus()
+	for _, name := range []string{"reach-other-size.json", "renamed.json", "below"} {
+		if len(used) != 1 || !strings.Contains(notes, name) || strings.Contains(notes, "reach-used") {
+			t.Errorf("want one index, and a note on %s; got %d and:\n%s", name, len(used), notes)
+		}
+	}
+}

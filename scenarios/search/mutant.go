@@ -16,6 +16,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
@@ -92,7 +93,7 @@ const maxMutant = 64 << 10
 
 // ReadMutant reads a mutant's file strictly. Errors name the file and the line.
 func ReadMutant(path string) (Mutant, error) {
-	m := Mutant{Name: strings.TrimSuffix(filepath.Base(path), ".yaml")}
+	m := Mutant{Name: folder.YAML.Stem(path)}
 	b, err := bounded.ReadFile(path, bounded.Limit{Bytes: maxMutant, Of: "a mutant"})
 	if err != nil {
 		return m, err

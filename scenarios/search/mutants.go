@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
-	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -114,15 +114,16 @@ func Mutants(dir string, opts Options) (Report, error) {
 
 // Folder reads all mutants in a directory, sorted by name.
 func Folder(dir string) ([]Mutant, error) {
-	files, err := filename.Glob(dir, "*.yaml")
+	listing, err := folder.YAML.List(dir)
 	if err != nil {
 		return nil, err
 	}
+	files := listing.Files()
 	if len(files) == 0 {
-		return nil, fmt.Errorf("%s has no *.yaml files", dir)
+		return nil, fmt.Errorf("%s has no *.yaml or *.yml files", dir)
 	}
 	var list []Mutant
-	var errs []error
+	errs := []error{folder.YAML.DistinctStems(files)}
 	for _, f := range files {
 		m, err := ReadMutant(f)
 		list, errs = append(list, m), append(errs, err)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -29,8 +30,8 @@ type System struct {
 }
 
 // Compare runs a scenario of LGOS nodes as it is, and with the command and the promises of each other scenario. A seed gives
-// all of them the same hosts, operations and faults. say receives the name of each run before it begins.
-func Compare(base scenarios.Scenario, others []scenarios.Scenario, seeds []uint64, set scenarios.Settings, say func(string)) (*Comparison, error) {
+// all of them the same hosts, operations and faults. Up to jobs runs are made at once. say receives the name of each that has ended.
+func Compare(base scenarios.Scenario, others []scenarios.Scenario, seeds []uint64, set scenarios.Settings, jobs int, say func(string)) (*Comparison, error) {
 	if scenarios.IsExternal(base) || len(base.Work) == 0 {
 		return nil, fmt.Errorf("%s: the first scenario must have LGOS nodes and history workloads", base.Name)
 	}
@@ -52,27 +53,49 @@ func Compare(base scenarios.Scenario, others []scenarios.Scenario, seeds []uint6
 		}
 		periods[set.Seed] = until
 	}
+	var trials []trial
 	for i, s := range variants {
 		system := &c.Systems[i]
 		for _, set.Seed = range seeds {
 			name := fmt.Sprintf("%s on %s, seed %d", base.Name, system.Name, set.Seed)
-			say(name)
-			meter := &byteMeter{until: periods[set.Seed]}
-			set.Observe = meter
-			o, err := scenarios.Run(s, set)
-			if err != nil {
-				return nil, err
-			}
-			r := &o.Record
-			v, _ := r.Verdict("history")
-			if r.Broke != "" || r.Cut != "" || v.Outcome != results.Pass && v.Outcome != results.Fail {
-				return nil, fmt.Errorf("%s: %w: %s", name, ErrUnchecked, r.Why)
-			}
-			system.Runs = append(system.Runs, r)
-			system.Sent = append(system.Sent, float64(meter.bytes))
+			trials = append(trials, trial{name: name, system: system, scenario: s, set: set, meter: &byteMeter{until: periods[set.Seed]}})
 		}
 	}
+	for t, err := range inorder.Map(trials, jobs, trial.run) {
+		if err != nil {
+			return nil, err
+		}
+		say(t.name)
+		t.system.Runs = append(t.system.Runs, t.record)
+		t.system.Sent = append(t.system.Sent, float64(t.meter.bytes))
+	}
 	return c, nil
+}
+
+// trial is one run of a system.
+type trial struct {
+	name     string
+	system   *System
+	scenario scenarios.Scenario
+	set      scenarios.Settings
+	meter    *byteMeter
+	record   *results.Record
+}
+
+// run returns the trial with its record.
+func (t trial) run() (trial, error) {
+	t.set.Observe = t.meter
+	o, err := scenarios.Run(t.scenario, t.set)
+	if err != nil {
+		return t, err
+	}
+	r := &o.Record
+	v, _ := r.Verdict("history")
+	if r.Broke != "" || r.Cut != "" || v.Outcome != results.Pass && v.Outcome != results.Fail {
+		return t, fmt.Errorf("%s: %w: %s", t.name, ErrUnchecked, r.Why)
+	}
+	t.record = r
+	return t, nil
 }
 
 // onSystem returns the base scenario with another's command and promises, and without what only LGOS nodes have.

@@ -8,10 +8,12 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/internal/input/textfile"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -26,6 +28,7 @@ type Results struct {
 
 	baselines []savedBaseline
 	runs      []ciRun
+	unread    folder.Listing
 	seen      map[string]bool // files, by their real path
 }
 
@@ -42,33 +45,27 @@ type savedBaseline struct {
 	results.Baseline
 }
 
+// resultFiles is the kind of the files of bench --save and of ci.
+var resultFiles = folder.Kind{Extensions: []string{".json", ".xml"}, Subfolders: true}
+
 // Read searches folders, and all below them but the hidden ones, for baselines and results of ci. A path may also be one
 // such file. A damaged one is an error, and so is finding none.
 func Read(paths []string) (*Results, error) {
 	r := &Results{seen: map[string]bool{}}
-	for _, root := range paths {
-		info, err := os.Stat(root)
-		if err != nil {
-			return nil, err
+	for _, path := range paths {
+		info, err := os.Stat(path)
+		listing := folder.Listing{{Path: path}}
+		if err == nil && info.IsDir() {
+			listing, err = resultFiles.List(path)
 		}
-		if info.IsDir() {
-			root = filepath.Clean(root) + string(filepath.Separator) // so that a link to a folder is followed
+		if err == nil {
+			err = r.readListed(listing)
 		}
-		err = filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
-			switch {
-			case err != nil:
-				return err
-			case !entry.IsDir():
-				return r.readFile(path)
-			case path != root && (strings.HasPrefix(entry.Name(), ".") || entry.Name() == "node_modules"):
-				return filepath.SkipDir
-			}
-			return nil
-		})
 		if err != nil {
 			return nil, err
 		}
 	}
+	r.Notes = append(r.Notes, slices.DeleteFunc(r.unread, r.belongsToCI).Notes()...)
 	if len(r.Files) == 0 {
 		text := fmt.Sprintf("found no saved benchmark and no result of ci in %s: bench --save FILE and ci --out FOLDER write them", strings.Join(paths, ", "))
 		return nil, fmt.Errorf("%s", strings.Join(append([]string{text}, r.Notes...), "\n"))
@@ -80,11 +77,29 @@ func (r *Results) note(format string, args ...any) {
 	r.Notes = append(r.Notes, fmt.Sprintf(format, args...))
 }
 
-func (r *Results) readFile(path string) error {
-	isJUnit := filepath.Base(path) == junitName
-	if !isJUnit && !strings.EqualFold(filepath.Ext(path), ".json") {
-		return nil
+func (r *Results) readListed(listing folder.Listing) error {
+	for _, e := range listing {
+		if e.LeftOut != "" {
+			r.unread = append(r.unread, e)
+			continue
+		}
+		err := r.readFile(e.Path)
+		if err != nil {
+			return err
+		}
 	}
+	return nil
+}
+
+// belongsToCI reports whether an entry is in the folder of a ci that was read, such as its page or one of its findings.
+func (r *Results) belongsToCI(e folder.Entry) bool {
+	return slices.ContainsFunc(r.runs, func(run ciRun) bool {
+		inside, err := filepath.Rel(filepath.Dir(run.file), e.Path)
+		return err == nil && filepath.IsLocal(inside)
+	})
+}
+
+func (r *Results) readFile(path string) error {
 	resolved, err := filepath.EvalSymlinks(path)
 	if err == nil {
 		resolved, err = filepath.Abs(resolved)
@@ -98,7 +113,7 @@ func (r *Results) readFile(path string) error {
 	case err != nil:
 		r.note("%v", err)
 		return nil
-	case isJUnit:
+	case filepath.Base(path) == junitName:
 		return r.readRun(path, text, info.ModTime())
 	}
 	return r.readBaselines(path, text)
@@ -121,7 +136,7 @@ func readText(path string) ([]byte, fs.FileInfo, error) {
 	return b, info, nil
 }
 
-// readBaselines reads a JSON file if it is one of baselines. Folders of results hold many others, such as records.
+// readBaselines reads a file if it is one of baselines. Folders of results hold many others, such as records.
 func (r *Results) readBaselines(path string, text []byte) error {
 	var keys struct{ Entries, Rows, Fits json.RawMessage }
 	err := json.Unmarshal(text, &keys)
@@ -130,6 +145,7 @@ func (r *Results) readBaselines(path string, text []byte) error {
 		r.note("%s is a table of bench --json, which names no commit: use bench --save", path)
 		return nil
 	case err == nil && keys.Entries == nil, !bytes.Contains(text, []byte(`"benchmark"`)):
+		r.unread = append(r.unread, folder.Entry{Path: path, LeftOut: "neither a file of bench --save nor the " + junitName + " of ci"})
 		return nil
 	}
 	list, err := results.ParseBaselines(path, text)

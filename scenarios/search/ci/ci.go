@@ -9,7 +9,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"runtime"
 	"runtime/debug"
@@ -20,8 +19,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
+	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
-	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -192,9 +191,13 @@ func ReadPlans(dir string) (list []Plan, err error) {
 		}
 		return list, err
 	}
-	files, err := filename.Glob(dir, "*.yaml")
-	if err == nil && len(files) == 0 {
-		err = fmt.Errorf("--plans %s: the folder has no *.yaml file", dir)
+	listing, err := folder.YAML.List(dir)
+	if err != nil {
+		return nil, fmt.Errorf("--plans %w", err)
+	}
+	files := listing.Files()
+	if len(files) == 0 {
+		return nil, fmt.Errorf("--plans %s: the folder has no *.yaml or *.yml file", dir)
 	}
 	for _, file := range files {
 		text, err := bounded.ReadFile(file, bounded.Limit{Bytes: 256 << 20, Of: "a plan"})
@@ -203,7 +206,7 @@ func ReadPlans(dir string) (list []Plan, err error) {
 		}
 		list = append(list, Plan{file, text})
 	}
-	return list, err
+	return list, folder.YAML.DistinctStems(files)
 }
 
 // Names lists the scenario names that a known failure may use.
@@ -218,7 +221,7 @@ func (o *Options) Names() []string {
 	return names
 }
 
-func planName(file string) string { return strings.TrimSuffix(filepath.Base(file), ".yaml") }
+func planName(file string) string { return folder.YAML.Stem(file) }
 
 // Judges lists the checker names that a known failure may use, including those for failures of the run itself.
 func Judges() []string {

@@ -12,13 +12,15 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
-// GossipLimit is the result of the search for one case. Its rates have two significant digits.
+// GossipLimit is the result of the search for one case. Its rates have at most two significant digits.
 type GossipLimit struct {
 	GossipCase         // without the setting every
 	Sustained  float64 `json:"sustained_per_s"`        // the highest rate that the longer runs confirmed; 0 if there is none
 	Missed     float64 `json:"missed_per_s,omitempty"` // the lowest rate above it that was tried; 0 if the workload has none
 	Why        string  `json:"why,omitempty"`          // what that rate missed
 	Busiest    *Usage  `json:"busiest,omitempty"`      // at that rate, or just below it if it ran out only there
+
+	Coarse bool `json:"coarse,omitempty"` // the seeds differ too much for a second digit of Sustained
 
 	LongerRuns []LongerRuns `json:"longer_runs,omitempty"` // in the order in which they were made
 }
@@ -29,6 +31,9 @@ type LongerRuns struct {
 	Seed uint64  `json:"seed"`          // the first
 	Why  string  `json:"why,omitempty"` // what they missed; empty if they confirm the rate
 	GossipSummary
+
+	// Predicted is the upper end of the 95 % prediction interval of the objective's percentile in one more run.
+	Predicted float64 `json:"predicted_delay_s,omitempty"`
 }
 
 // withLimit returns the options of a search as those of a load curve that has only its first point.
@@ -78,7 +83,7 @@ func (l GossipLimit) confirmationText(o *Objective) string {
 	if o.Delay == 0 {
 		return text + fmt.Sprintf("%.4g %% delivered", r.Figure(deliveredMetric).Mean)
 	}
-	return text + o.delayText(r.GossipSummary)
+	return text + o.delayText(r.GossipSummary, r.Predicted)
 }
 
 // rateText returns the highest sustained rate, or a bound if the limit lies outside the rates that can be tried.
@@ -122,6 +127,9 @@ func (t GossipTable) limitsText() string {
 		fmt.Fprintf(&b, "%s\n  sustains  %s broadcasts a second\n", strings.Join(l.words(), ", "), l.rateText())
 		if l.Sustained > 0 {
 			b.WriteString(results.Row("  holds     ", l.confirmationText(t.Objective)))
+		}
+		if l.Sustained > 0 && l.Coarse {
+			b.WriteString("  varies    widely with the seed, so only round rates count; --repeat narrows the margin\n")
 		}
 		missed := fmt.Sprintf("%g a second: %s", l.Missed, l.Why)
 		if l.Missed == 0 {

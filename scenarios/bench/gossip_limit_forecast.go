@@ -41,7 +41,7 @@ func (f *forecaster) update(open []*limitSearch) {
 		seconds += o.secondsLeft(s)
 		forecast.Rate = max(forecast.Rate, roundRate(s.likelyLimit()))
 	}
-	atOnce := min(max(o.Jobs, 1), runtime.GOMAXPROCS(0), len(open)*o.confirmingSeeds())
+	atOnce := min(max(o.Jobs, 1), runtime.GOMAXPROCS(0), len(open)*max(o.Repeat, 2)) // a step has one run or several
 	forecast.Left = time.Duration(seconds / float64(atOnce) * float64(time.Second))
 	whole := time.Since(f.began) + forecast.Left
 	isFarOff := whole > revisionRatio*f.said || revisionRatio*whole < f.said
@@ -76,8 +76,12 @@ func (o *GossipOptions) secondsLeft(s *limitSearch) (seconds float64) {
 	rest, limit := s.rateSearch, s.likelyLimit()
 	for a := rest.next(); a.rate > 0; a = rest.next() {
 		if a.long {
-			seconds += s.secondsAt(a.rate) * confirmingStretch * laterSeed * float64(o.confirmingSeeds())
-			rest.record(a, rest.long.missed > 0)
+			isMet, runs := rest.long.missed > 0, 1
+			if isMet {
+				runs = o.confirmingSeeds()
+			}
+			seconds += s.secondsAt(a.rate) * confirmingStretch * laterSeed * float64(runs)
+			rest.record(a, isMet)
 		} else {
 			seconds += s.secondsAt(a.rate) * (1 + laterSeed*float64(max(o.Repeat-1, 0)))
 			rest.record(a, a.rate <= limit)

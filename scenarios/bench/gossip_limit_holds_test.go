@@ -38,7 +38,7 @@ func TestBacklogOnALinkIsOverload(t *testing.T) {
 	if l := table.Limits[0]; l.Sustained < 2.7 || l.Sustained > 3 || len(forecasts) == 0 {
 		t.Errorf("want a forecast, and 2.7 to 3 a second:\n%s", table)
 	}
-	if !strings.Contains(table.String(), "holds     in runs 5 times as long, at seeds 2 to 4: 100 % delivered") {
+	if !strings.Contains(table.String(), "holds     in runs 10 times as long, at seeds 2 to 5: 100 % delivered") {
 		t.Errorf("the text does not name the longer runs:\n%s", table)
 	}
 }
@@ -59,7 +59,7 @@ work: [{kind: broadcasts, begin: 3s, every: 1s, operations: 10, bytes: 8000}]
 	for _, c := range []struct {
 		name     string
 		scenario *scenarios.Scenario
-		least    float64 // half of what a run of 120 s was seen to sustain, so that a search cannot pass by reporting little
+		least    float64 // about half of what the slowest link carries, so that a search cannot pass by reporting little
 	}{
 		{"uplink", mesh("up: 1 Mbit/s"), 1.5},
 		{"downlink", mesh("down: 1 Mbit/s"), 1.5},
@@ -117,25 +117,24 @@ func TestTrendIgnoresNoiseAndSteps(t *testing.T) {
 // A mean that meets a bound confirms nothing if other seeds may well miss it.
 func TestLongerRunsNeedAMargin(t *testing.T) {
 	objective, _ := ParseObjective([]string{"p99=2s"})
-	runs := func(metric string, values ...float64) (point measuredCase) {
+	runs := func(metric string, values ...float64) (rows []GossipRow) {
 		for _, v := range values {
 			figures := []results.Metric{{Name: metric, Value: v}}
 			if metric != deliveredMetric {
 				figures = append(figures, results.Metric{Name: deliveredMetric, Value: 100})
 			}
-			point.rows = append(point.rows, GossipRow{GossipCase: GossipCase{}.at(10), Figures: figures})
+			rows = append(rows, GossipRow{GossipCase: GossipCase{}.at(10), Figures: figures})
 		}
-		point.GossipSummary = summarise(point.rows)
-		return point
+		return rows
 	}
-	lightest := runs("delivery p50", 0.2).GossipSummary
-	for want, point := range map[string]measuredCase{
-		"": runs("delivery p99", 1.4, 1.5, 1.6),
-		"the p99 is 1.6 s, and up to 2.1 s at another seed":          runs("delivery p99", 1.5, 1.6, 1.7),
+	lightest := summarise(runs("delivery p50", 0.2))
+	for want, rows := range map[string][]GossipRow{
+		"":                                    runs("delivery p99", 1.4, 1.45, 1.5),
+		"the p99 is 1.6 s, and may be 2.18 s": runs("delivery p99", 1.5, 1.6, 1.7),
 		"99.5 % delivered, but perhaps only 97.02 % at another seed": runs(deliveredMetric, 99, 99.5, 100),
 		"a backlog of 1.3 s does not drain":                          runs(standingMetric, 0, 1.5, 0),
 	} {
-		if got := objective.unconfirmedBy(point, lightest); got != want {
+		if got := objective.unconfirmedBy(rows, lightest); got != want {
 			t.Errorf("want %q, got %q", want, got)
 		}
 	}

@@ -32,15 +32,40 @@ func (b bracket) middle(precision float64) float64 {
 	return rate
 }
 
-// roundRate rounds to two significant digits. Other seeds change the second, so a third would mean nothing.
+// roundRate rounds to two significant digits, which is the most that a search supports.
 func roundRate(rate float64) float64 {
 	rounded, _ := strconv.ParseFloat(fmt.Sprintf("%.2g", rate), 64)
 	return rounded
 }
 
+// coarseRate returns the highest rate up to a bound that has one significant digit, or the digits 15.
+func coarseRate(bound float64) float64 {
+	best := lowestRate
+	for _, scale := range []float64{0.1, 1, 10, 100, 1000} {
+		for _, digits := range []float64{1, 1.5, 2, 3, 4, 5, 6, 7, 8, 9} {
+			if rate := roundRate(digits * scale); rate <= bound {
+				best = max(best, rate)
+			}
+		}
+	}
+	return best
+}
+
 // rateSearch chooses the rates of one case. Short runs find a candidate, which tends to be too high: they may have been lucky,
 // and a small overload has no time to show. So longer runs at other seeds then lower it until they meet the objective too.
-type rateSearch struct{ short, long bracket }
+type rateSearch struct {
+	short, long bracket
+	isCoarse    bool // see coarsen
+}
+
+// coarsen limits the longer runs to coarse rates, for when their seeds differ so much that a second digit would be chance. A finer
+// rate that they have met is given up rather than rounded, so that the result is a rate that has been run.
+func (s *rateSearch) coarsen() {
+	s.isCoarse = true
+	if s.long.met != coarseRate(s.long.met) {
+		s.long.met = 0
+	}
+}
 
 // attempt is a rate to try. It is 0 when the search is over.
 type attempt struct {
@@ -73,6 +98,8 @@ func (s *rateSearch) nextShort() float64 {
 // nextLong goes down from the candidate in growing steps until a rate is met, and then bisects.
 func (s *rateSearch) nextLong() float64 {
 	switch b := s.long; {
+	case s.isCoarse:
+		return s.nextCoarse()
 	case b == bracket{}:
 		return s.short.met
 	case b.missed == 0, b.missed == lowestRate:
@@ -81,6 +108,18 @@ func (s *rateSearch) nextLong() float64 {
 		return max(roundRate(b.missed*min(firstStepDown, b.missed/s.short.met)), lowestRate)
 	}
 	return s.long.middle(longPrecision)
+}
+
+// nextCoarse goes down until a rate is met.
+func (s *rateSearch) nextCoarse() float64 {
+	rate := coarseRate(s.short.met)
+	if s.long.missed > 0 {
+		rate = coarseRate(math.Nextafter(s.long.missed, 0))
+	}
+	if rate <= s.long.met || s.long.missed == lowestRate {
+		return 0
+	}
+	return rate
 }
 
 func (s *rateSearch) record(a attempt, met bool) {

@@ -2,16 +2,16 @@ package bench
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"time"
 )
 
-// The runs that confirm a rate.
+// The runs that confirm a rate. Shorter ones would say too little about a lossy link, whose worst delays come in rare bursts: there,
+// the p99 of runs five times as long as the search's is a quarter below that of runs ten times as long.
 const (
-	confirmingStretch = 5 // how many times as long they send broadcasts
-	confirmingSeeds   = 3 // at least; GossipOptions.Repeat gives more
+	confirmingStretch = 10 // how many times as long they send broadcasts
+	confirmingSeeds   = 4  // at least; GossipOptions.Repeat gives more
 )
 
 // limitSearch is the search for one case's limit.
@@ -19,6 +19,7 @@ type limitSearch struct {
 	rateSearch
 	limit        GossipLimit
 	points       []measuredCase // of the short runs
+	longer       []GossipRow    // those so far at the rate that is being confirmed
 	busiestBelow *Usage         // at the latest rate that was met
 }
 
@@ -50,7 +51,7 @@ func (s *limitSearch) isOpen() bool { return s.next().rate > 0 }
 func (o *GossipOptions) advance(searches []*limitSearch) error {
 	var batch []caseRuns
 	for _, s := range searches {
-		runs, err := o.runsOf(s.limit.GossipCase, s.next())
+		runs, err := o.nextRuns(s)
 		if err != nil {
 			return err
 		}
@@ -58,18 +59,28 @@ func (o *GossipOptions) advance(searches []*limitSearch) error {
 	}
 	done, err := o.measureAll(batch)
 	for i, point := range done {
-		searches[i].add(point, o.Limit)
+		if s := searches[i]; s.next().long {
+			s.addLonger(point.rows, o)
+		} else {
+			s.addShort(point, o.Limit)
+		}
 	}
 	return err
 }
 
-func (o *GossipOptions) runsOf(c GossipCase, a attempt) (caseRuns, error) {
-	short := o.usualRuns(c.at(a.rate))
+// nextRuns returns those of a search's next step. The first longer run at a rate is a step of its own, since it often fails.
+func (o *GossipOptions) nextRuns(s *limitSearch) (caseRuns, error) {
+	a := s.next()
+	short := o.usualRuns(s.limit.at(a.rate))
 	if !a.long {
 		return short, nil
 	}
 	long, err := o.stretched(short.GossipCase, confirmingStretch)
-	return caseRuns{long, short.first + uint64(short.seeds), o.confirmingSeeds()}, err
+	first := short.first + uint64(short.seeds)
+	if len(s.longer) == 0 {
+		return caseRuns{long, first, 1}, err
+	}
+	return caseRuns{long, first + 1, o.confirmingSeeds() - 1}, err
 }
 
 func (o *GossipOptions) confirmingSeeds() int { return max(confirmingSeeds, o.Repeat) }
@@ -89,25 +100,37 @@ func (o *GossipOptions) stretched(c GossipCase, times int) (GossipCase, error) {
 	return c, nil
 }
 
-// add takes the result of the next attempt.
-func (s *limitSearch) add(point measuredCase, objective *Objective) {
-	a := s.next()
-	var why string
-	if a.long {
-		why = objective.unconfirmedBy(point, s.lightest())
-		s.limit.LongerRuns = append(s.limit.LongerRuns, LongerRuns{Rate: a.rate, Seed: point.rows[0].Seed, Why: why, GossipSummary: point.GossipSummary})
-	} else {
-		s.points = append(s.points, point)
-		why = objective.missedBy(point.GossipSummary, s.lightest())
+func (s *limitSearch) addShort(point measuredCase, objective *Objective) {
+	s.points = append(s.points, point)
+	s.conclude(objective.missedBy(point.GossipSummary, s.lightest()), point.Busiest)
+}
+
+func (s *limitSearch) addLonger(rows []GossipRow, o *GossipOptions) {
+	s.longer = append(s.longer, rows...)
+	why := o.Limit.unconfirmedBy(s.longer, s.lightest())
+	if why == "" && len(s.longer) < o.confirmingSeeds() {
+		return
 	}
-	s.record(a, why == "")
-	switch {
-	case why == "":
-		s.busiestBelow = point.Busiest
-	case a.long:
-		s.limit.Why, s.limit.Busiest = fmt.Sprintf("in the longer runs, %s", why), point.Busiest
-	default:
-		s.limit.Why, s.limit.Busiest = why, point.Busiest
+	runs := LongerRuns{Rate: s.next().rate, Seed: s.longer[0].Seed, Why: why, GossipSummary: summarise(s.longer), Predicted: o.Limit.predictedDelay(s.longer)}
+	runs.Busiest = meanBusiest(s.longer)
+	s.limit.LongerRuns = append(s.limit.LongerRuns, runs)
+	s.longer = nil
+	if why != "" {
+		why = "in the longer runs, " + why
+	}
+	s.conclude(why, runs.Busiest)
+	if o.Limit.variesWidely(runs.GossipSummary) {
+		s.coarsen()
+	}
+}
+
+// conclude records what the current rate has missed, or "" if it was met.
+func (s *limitSearch) conclude(why string, busiest *Usage) {
+	s.record(s.next(), why == "")
+	if why == "" {
+		s.busiestBelow = busiest
+	} else {
+		s.limit.Why, s.limit.Busiest = why, busiest
 	}
 }
 
@@ -118,7 +141,7 @@ func (s *limitSearch) lightest() GossipSummary {
 
 func (s *limitSearch) result() GossipLimit {
 	l := s.limit
-	l.Sustained = s.long.met
+	l.Sustained, l.Coarse = s.long.met, s.isCoarse
 	l.Missed = cmp.Or(s.long.missed, s.short.missed)
 	// Overload can make neighbours drop each other, which leaves idle what has caused it.
 	if l.Missed > 0 && !l.Busiest.ranOut() && s.busiestBelow.ranOut() {

@@ -38,7 +38,7 @@ func search(t *testing.T, s *scenarios.Scenario, objective string) GossipTable {
 // run is too short for a small overload to miss them.
 func TestLimitOfOneBottleneck(t *testing.T) {
 	const bits = 8 * 8300
-	for _, c := range []struct {
+	for _, c := range slow.Cases(t, 4, []struct {
 		resource, group, objective string
 		scenario                   *scenarios.Scenario
 		want                       float64
@@ -47,7 +47,7 @@ func TestLimitOfOneBottleneck(t *testing.T) {
 		{"downlink", "last", "99%", chain(t, "", ", down: 200 kbit/s", ""), 200e3 / bits},
 		{"disk", "first", "5s", chain(t, "", "", "disk: {strict: 200ms}"), 1 / 0.2},
 		{"CPU", "middle", "5s", chain(t, "", "", "node: {validation: 200ms}"), 1 / 0.2},
-	} {
+	}) {
 		t.Run(c.resource, func(t *testing.T) {
 			table := search(t, c.scenario, c.objective)
 			l := table.Limits[0]
@@ -107,6 +107,28 @@ func TestSearchEnds(t *testing.T) {
 			isClose := s.long.met*longPrecision >= min(long, highestRate) || long < lowestRate
 			if steps == 40 || !isClose || s.long.met > long {
 				t.Errorf("limits of %v and %v: %v after %d steps", short, long, s.long.met, steps)
+			}
+		}
+	}
+}
+
+// The seeds may first differ widely at any of the longer runs.
+func TestSeedsThatDifferGiveARoundRate(t *testing.T) {
+	for limit, want := range map[float64]float64{0.1: 0, 0.28: 0.25, 3.9: 3, 13: 10, 19: 15, 26: 20, 1000: 1000} {
+		for from := range 2 {
+			var s rateSearch
+			longer := 0
+			for a := s.next(); a.rate > 0 && longer < 20; a = s.next() {
+				s.record(a, a.rate <= limit || !a.long && a.rate <= 1.3*limit)
+				if a.long {
+					longer++
+				}
+				if longer > from {
+					s.coarsen()
+				}
+			}
+			if s.long.met != want || longer == 20 {
+				t.Errorf("a limit of %v: want %v, got %v after %d longer runs", limit, want, s.long.met, longer)
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/confidence"
 	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
@@ -87,15 +88,25 @@ func (o *Objective) missedBy(point, lightest GossipSummary) string {
 	return cmp.Or(o.missedOnAverage(point), growthAbove(shortGrowth, point), standingBacklog(point, lightest))
 }
 
-// unconfirmedBy is missedBy for the longer runs, of which none may have a backlog. The bounds must hold for the whole interval
-// that they predict for one more run, since a rate that barely holds on average is missed at every other seed.
-func (o *Objective) unconfirmedBy(point measuredCase, lightest GossipSummary) string {
-	why := o.missedOnAverage(point.GossipSummary)
-	for _, row := range point.rows {
+// unconfirmedBy is missedBy for the longer runs, of which each must meet the objective. So must the whole interval that they
+// predict for one more run, since a rate that barely holds at a few seeds is missed at others.
+func (o *Objective) unconfirmedBy(rows []GossipRow, lightest GossipSummary) (why string) {
+	for _, row := range rows {
 		run := summarise([]GossipRow{row})
-		why = cmp.Or(why, growthAbove(longGrowth, run), standingBacklog(run, lightest))
+		why = cmp.Or(why, o.missedOnAverage(run), growthAbove(longGrowth, run), standingBacklog(run, lightest))
 	}
-	return cmp.Or(why, o.doubt(point.GossipSummary))
+	point := summarise(rows)
+	delivered := point.Figure(deliveredMetric)
+	leastDelivered := delivered.Mean - predictionMargin(delivered.Margin, delivered.Runs)
+	switch {
+	case why != "":
+		return why
+	case leastDelivered < o.Delivered:
+		return fmt.Sprintf("%.4g %% delivered, but perhaps only %.4g %% at another seed", delivered.Mean, leastDelivered)
+	case o.predictedDelay(rows) > o.seconds():
+		return o.delayText(point, o.predictedDelay(rows))
+	}
+	return ""
 }
 
 func (o *Objective) missedOnAverage(point GossipSummary) string {
@@ -113,26 +124,39 @@ func (o *Objective) missedOnAverage(point GossipSummary) string {
 	return ""
 }
 
-func (o *Objective) doubt(point GossipSummary) string {
-	delivered, delay := point.Figure(deliveredMetric), point.Figure(o.metric())
-	switch {
-	case delivered.Mean-delivered.predictionMargin() < o.Delivered:
-		return fmt.Sprintf("%.4g %% delivered, but perhaps only %.4g %% at another seed", delivered.Mean, delivered.Mean-delivered.predictionMargin())
-	case o.Delay != 0 && delay.Mean+delay.predictionMargin() > o.seconds():
-		return o.delayText(point)
+// predictedDelay returns the upper end of the prediction interval of the percentile, or 0 if the objective bounds none. It
+// takes the percentile as log-normal, since near the limit a few runs have far longer delays than most.
+func (o *Objective) predictedDelay(rows []GossipRow) float64 {
+	var logs []float64
+	for _, row := range rows {
+		for _, m := range row.Figures {
+			if m.Name == o.metric() && m.Value > 0 {
+				logs = append(logs, math.Log(m.Value))
+			}
+		}
 	}
-	return ""
+	if o.Delay == 0 || len(logs) == 0 {
+		return 0
+	}
+	x := confidence.Of(logs)
+	return math.Exp(x.Mean + predictionMargin(x.Margin, len(logs)))
 }
 
-// delayText returns the percentile over several runs, and what another run may have if they differ.
-func (o *Objective) delayText(point GossipSummary) string {
-	delay := point.Figure(o.metric())
-	text := fmt.Sprintf("the p%d is %s", o.Percentile, charts.Amount(delay.Mean, "s"))
-	if margin := delay.predictionMargin(); margin > delay.Mean/100 {
-		text += fmt.Sprintf(", and up to %s at another seed", charts.Amount(delay.Mean+margin, "s"))
+// variesWidely reports whether one more run may well differ by over a quarter, in the objective's percentile or else the 99th.
+func (o *Objective) variesWidely(point GossipSummary) bool {
+	delay := point.Figure(fmt.Sprint("delivery p", cmp.Or(o.Percentile, 99)))
+	return predictionMargin(delay.Margin, delay.Runs) > delay.Mean/4
+}
+
+// predictionMargin converts the margin of the mean of some runs to that of one more run, at the same confidence.
+func predictionMargin(ofMean float64, runs int) float64 { return ofMean * math.Sqrt(float64(runs+1)) }
+
+// delayText returns the percentile over several runs, and the predicted one if they differ.
+func (o *Objective) delayText(point GossipSummary, predicted float64) string {
+	mean := point.Figure(o.metric()).Mean
+	text := fmt.Sprintf("the p%d is %s", o.Percentile, charts.Amount(mean, "s"))
+	if predicted > 1.01*mean {
+		text += fmt.Sprintf(", and may be %s", charts.Amount(predicted, "s"))
 	}
 	return text
 }
-
-// predictionMargin returns half the width of the 95 % prediction interval of one more run.
-func (e Estimate) predictionMargin() float64 { return e.Margin * math.Sqrt(float64(e.Runs+1)) }

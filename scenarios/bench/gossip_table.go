@@ -179,7 +179,7 @@ func (t GossipTable) notes() string {
 	if slices.ContainsFunc(t.Cases, func(c GossipSummary) bool { return c.Runs > 1 }) {
 		notes = append(notes, "means over runs ± 95 % confidence (in brackets: the number of runs, if not all report the metric)")
 	} else if t.Objective != nil {
-		notes = append(notes, "the table has the short runs, at one seed each; what another seed may give has 95 % confidence")
+		notes = append(notes, "the table has the short runs, at one seed each; \"may be\" ends a 95 % prediction interval")
 	} else {
 		notes = append(notes, "each case ran at one seed, so a difference may be chance (--repeat gives confidence intervals)")
 	}

@@ -18,7 +18,8 @@ type GossipLimit struct {
 	Sustained  float64 `json:"sustained_per_s"`        // the highest rate that the longer runs confirmed; 0 if there is none
 	Missed     float64 `json:"missed_per_s,omitempty"` // the lowest rate above it that was tried; 0 if the workload has none
 	Why        string  `json:"why,omitempty"`          // what that rate missed
-	Busiest    *Usage  `json:"busiest,omitempty"`      // at that rate, or just below it if it ran out only there
+	Busiest    *Usage  `json:"busiest,omitempty"`      // at that rate if it ran out there, else at the lowest at which one did
+	BusiestAt  float64 `json:"busiest_at_per_s,omitempty"`
 
 	Coarse bool `json:"coarse,omitempty"` // the seeds differ too much for a second digit of Sustained
 
@@ -110,6 +111,8 @@ func (l GossipLimit) causeText() string {
 	switch {
 	case l.Busiest == nil:
 		return "nothing"
+	case l.Busiest.ranOut() && l.BusiestAt != l.Missed:
+		return fmt.Sprintf("%v, at %g a second", l.Busiest, l.BusiestAt)
 	case l.Busiest.ranOut():
 		return l.Busiest.String()
 	}

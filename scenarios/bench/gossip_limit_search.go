@@ -17,10 +17,13 @@ const (
 // limitSearch is the search for one case's limit.
 type limitSearch struct {
 	rateSearch
-	limit        GossipLimit
-	points       []measuredCase // of the short runs
-	longer       []GossipRow    // those so far at the rate that is being confirmed
-	busiestBelow *Usage         // at the latest rate that was met
+	limit  GossipLimit
+	points []measuredCase // of the short runs
+	longer []GossipRow    // those so far at the rate that is being confirmed
+
+	// The lowest rate at which a resource ran out, and that resource.
+	ranOutAt float64
+	ranOut   *Usage
 }
 
 // addLimits searches for the limit of each case, and adds them to a table with the short runs. The searches advance together,
@@ -126,11 +129,14 @@ func (s *limitSearch) addLonger(rows []GossipRow, o *GossipOptions) {
 
 // conclude records what the current rate has missed, or "" if it was met.
 func (s *limitSearch) conclude(why string, busiest *Usage) {
+	rate := s.next().rate
 	s.record(s.next(), why == "")
-	if why == "" {
-		s.busiestBelow = busiest
-	} else {
-		s.limit.Why, s.limit.Busiest = why, busiest
+	if why != "" {
+		s.limit.Why = why
+		s.limit.Busiest, s.limit.BusiestAt = busiest, rate
+	}
+	if busiest.ranOut() && (s.ranOut == nil || rate <= s.ranOutAt) {
+		s.ranOut, s.ranOutAt = busiest, rate
 	}
 }
 
@@ -143,9 +149,10 @@ func (s *limitSearch) result() GossipLimit {
 	l := s.limit
 	l.Sustained, l.Coarse = s.long.met, s.isCoarse
 	l.Missed = cmp.Or(s.long.missed, s.short.missed)
-	// Overload can make neighbours drop each other, which leaves idle what has caused it.
-	if l.Missed > 0 && !l.Busiest.ranOut() && s.busiestBelow.ranOut() {
-		l.Busiest = s.busiestBelow
+	// Overload can make neighbours drop each other, which leaves idle what has caused it. And a delay may miss its bound well
+	// before its cause has run out.
+	if l.Missed > 0 && !l.Busiest.ranOut() && s.ranOut != nil {
+		l.Busiest, l.BusiestAt = s.ranOut, s.ranOutAt
 	}
 	return l
 }

@@ -92,7 +92,7 @@ func TestCIMistakes(t *testing.T) {
 	}
 	for args, want := range map[string]string{
 		"--commit HEAD": "is not a commit", "--budget 1s": "give 10s or more", "--seeds -1": "give a count", "--jobs -1": "is negative", "--nodes 3": "8 or more",
-		"nowhere": `no scenario and no file "nowhere"`, "--plans " + dir + "/none": "has no *.yaml", "--known " + known: known + `:1: scenario: there is no scenario or regression plan "calm-days"`,
+		"nowhere": `no scenario and no file "nowhere"`, "--plans " + t.TempDir(): "has no *.yaml", "--plans " + dir + "/none": "none: no such file", "--known " + known: known + `:1: scenario: there is no scenario or regression plan "calm-days"`,
 		"--fail-slower 25": "write a percentage", "--fail-slower=": "write a percentage", "--fail-slower 25% --compare none": "needs an earlier build",
 		"--performance fast": "give on, off or only", "--performance off --fail-slower 25%": "remove one of them", "--performance only --compare none": "needs an earlier build",
 		"--seed 18446744073709551615": "give a number from 1 to", "--repeat-share 2": "a fraction from 0 to 1", "--runs -1": "give a count",

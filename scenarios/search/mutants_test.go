@@ -18,10 +18,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
-const root, folder = "../..", "../../checkers/mutants"
+const root, mutantsDir = "../..", "../../checkers/mutants"
 
 // committedMutants reads the folder once, because that takes seconds. Callers must not change the list.
-var committedMutants = sync.OnceValues(func() ([]Mutant, error) { return Folder(folder) })
+var committedMutants = sync.OnceValues(func() ([]Mutant, error) { return Folder(mutantsDir) })
 
 // TestMutantsApply holds the folder to its rules without building anything: each mutant fits the source, and at most one in
 // three does nothing but take code away.
@@ -72,7 +72,7 @@ func TestDrawnMutants(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b, err := os.ReadFile(folder + "/auto/drawn.yaml")
+	b, err := os.ReadFile(mutantsDir + "/auto/drawn.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,7 +105,7 @@ func TestDrawnMutants(t *testing.T) {
 	if len(list) < 80 || len(planted) < 40 {
 		t.Errorf("%d bugs are planted, %d of them drawn; want 80 and 40", len(list), len(planted))
 	}
-	kept, err := ReadDetections(folder + "/detections.json")
+	kept, err := ReadDetections(mutantsDir + "/detections.json")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -121,7 +121,7 @@ func TestDrawnMutants(t *testing.T) {
 	if len(kept.Mutants) != len(list) {
 		t.Errorf("detections.json holds %d mutants, the folder %d", len(kept.Mutants), len(list))
 	}
-	if _, err := ReadExplained(root, filepath.Join(folder, "auto/equivalent.yaml")); err != nil {
+	if _, err := ReadExplained(root, filepath.Join(mutantsDir, "auto/equivalent.yaml")); err != nil {
 		t.Error(err)
 	}
 }
@@ -284,7 +284,7 @@ func TestReportFitsAndExits(t *testing.T) {
 // TestMutantsOfEveryCommit checks the list that make test runs: it has a mutant for each checker and each application, and they
 // all fit into the shared build.
 func TestMutantsOfEveryCommit(t *testing.T) {
-	text, err := os.ReadFile(filepath.Join(folder, "every-commit.txt"))
+	text, err := os.ReadFile(filepath.Join(mutantsDir, "every-commit.txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -298,7 +298,7 @@ func TestMutantsOfEveryCommit(t *testing.T) {
 			t.Fatalf("%q: want a checker or an application, and a mutant: %v", line, err)
 		}
 		subjects = append(subjects, subject)
-		m, err := ReadMutant(filepath.Join(folder, name+".yaml"))
+		m, err := ReadMutant(filepath.Join(mutantsDir, name+".yaml"))
 		switch {
 		case err != nil:
 			t.Error(err)

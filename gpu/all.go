@@ -1,22 +1,38 @@
 package gpu
 
-// All lists the kernels. To add one, write a Go file and a WGSL file, and list it here.
-func All() []Kernel {
-	all := []Kernel{
-		matMul(), prefixSum(), histogram(), pageRank(), classify(),
-		cosineTopK(), matMulInt8(), bfs(), components(), pageRankStep(),
+import (
+	"slices"
+	"sync"
+)
+
+// kernels lists the kernels. To add one, write a Go file and a WGSL file, and list it here.
+func kernels(l Limits) []Kernel {
+	return []Kernel{
+		matMul(l), prefixSum(), histogram(), pageRank(), classify(),
+		cosineTopK(l), matMulInt8(l), bfs(), components(), pageRankStep(),
 	}
-	for i := range all {
-		k := &all[i]
-		if k.Variants == nil {
-			k.Variants = []Variant{{Direct, k.Lower}}
-		}
-		for j := range k.Variants {
-			k.Variants[j].Lower = withBothSources(k.Variants[j].Lower)
-		}
-		k.Lower = k.Variants[0].Lower
+}
+
+var (
+	taskKernels   = sync.OnceValue(func() []Kernel { return kernels(taskLimits) })
+	deviceKernels = sync.OnceValue(func() []Kernel { return kernels(DeviceLimits) })
+)
+
+// All returns the kernels, with the limits of a task.
+func All() []Kernel { return slices.Clone(taskKernels()) }
+
+// Find returns the kernel with the given name, with the limits of a task.
+func Find(name string) (Kernel, bool) { return find(taskKernels(), name) }
+
+// FindLarge is like Find, but the kernel has the limits of a device: MaxSide and MaxBuffer.
+func FindLarge(name string) (Kernel, bool) { return find(deviceKernels(), name) }
+
+func find(list []Kernel, name string) (Kernel, bool) {
+	i := slices.IndexFunc(list, func(k Kernel) bool { return k.Name == name })
+	if i < 0 {
+		return Kernel{}, false
 	}
-	return all
+	return list[i], true
 }
 
 // Names returns the names of all kernels.

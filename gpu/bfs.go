@@ -24,23 +24,25 @@ type BFSInput struct {
 
 // DecodeBFS parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), source (u32, a node), depth (u32, 1 to 1024), then
 // from[edges] and to[edges].
-func DecodeBFS(input []byte) (in BFSInput, err error) {
-	h, rest, err := bfsHeader(input)
+func DecodeBFS(input []byte) (BFSInput, error) {
+	in, err := parseBFS(input)
 	if err != nil {
-		return in, err
+		return BFSInput{}, err
 	}
-	g, err := readEdges(BFS, rest, h[0], h[1])
-	return BFSInput{g, h[2], h[3]}, err
+	g, err := readEdges(BFS, in)
+	return BFSInput{g, in.Fields[2], in.Fields[3]}, err
 }
 
-func bfsHeader(input []byte) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readGraphHeader(BFS, input, 4); err != nil {
-		return nil, nil, err
+func parseBFS(input []byte) (Input, error) {
+	in, err := parseGraph(BFS, input, 4)
+	if err != nil {
+		return Input{}, err
 	}
-	return h, rest, cmp.Or(
+	h := in.Fields
+	return in, cmp.Or(
 		checkRange(BFS, "source", h[2], 0, h[0]-1),
 		checkRange(BFS, "depth", h[3], 1, maxDepth),
-		checkLength(BFS, rest, 8*uint64(h[1])))
+		checkLength(BFS, len(in.Arrays), 8*uint64(h[1])))
 }
 
 // start returns the distances before the first level.
@@ -55,11 +57,9 @@ func bfs() Kernel {
 		Name: BFS,
 		About: "breadth-first search along directed edges, 2^32-1 for a node that is not within depth edges of the source; " +
 			"in: u32 nodes, edges, source, depth, u32 from[edges], to[edges]; out: u32 distance[nodes]",
-		Unit: "nodes and edges visited",
-		Work: func(input []byte) (uint64, error) {
-			in, err := DecodeBFS(input)
-			return in.size(), err
-		},
+		Unit:  "nodes and edges visited",
+		Parse: parseBFS,
+		Check: func(in Input) error { return checkEnds(BFS, in) },
 		Reference: func(input []byte) ([]byte, uint64, error) {
 			in, err := DecodeBFS(input)
 			if err != nil {
@@ -80,7 +80,7 @@ func bfs() Kernel {
 			}
 			return encodeWords(distance), in.size(), nil
 		},
-		Lower: lowerBFS,
+		Variants: []Variant{form(Direct, graphTile, bfsSource, lowerBFS)},
 		Random: func(r *rand.Rand, size int) []byte {
 			g := randomGraph(r, size/2, 4)
 			source := uint32(0)
@@ -93,19 +93,18 @@ func bfs() Kernel {
 	}
 }
 
-func lowerBFS(input []byte) (*Program, error) {
-	in, err := DecodeBFS(input)
-	if err != nil {
-		return nil, err
+func lowerBFS(in Input) *Program {
+	nodes, edges, source, depth := in.Fields[0], in.Fields[1], in.Fields[2], in.Fields[3]
+	start := perNode(nodes, func(node uint32) uint32 {
+		if node == source {
+			return 0
+		}
+		return Unreached
+	})
+	p := &Program{Buffers: []Buffer{start, holding(in.Ends()), {Size: 4}}, Size: start.Size}
+	bind := Whole(1, 0, 2)
+	for level := range min(depth, nodes-1, edges) {
+		p.Passes = append(p.Passes, Pass{"expand", []uint32{edges, level}, bind, oneEach(edges)})
 	}
-	p := &Program{
-		Source:  bfsSource,
-		Buffers: []Buffer{{Data: encodeWords(in.start())}, {Data: input[16:]}, {Size: 4}},
-		Size:    4 * int(in.Nodes),
-	}
-	for level := range min(in.Depth, in.Nodes-1, in.edges()) {
-		p.Buffers = append(p.Buffers, Buffer{Data: encodeWords([]uint32{in.edges(), level})})
-		p.Passes = append(p.Passes, Pass{"expand", []int{len(p.Buffers) - 1, 1, 0, 2}, oneEach(in.edges())})
-	}
-	return p, nil
+	return p
 }

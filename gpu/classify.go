@@ -52,7 +52,11 @@ func DecodeMessages(input []byte) ([][]byte, error) {
 	if err := checkRange(Classify, "count", h[0], 1, maxMessages); err != nil {
 		return nil, err
 	}
-	messages := make([][]byte, h[0])
+	return splitMessages(h[0], rest)
+}
+
+func splitMessages(count uint32, rest []byte) ([][]byte, error) {
+	messages := make([][]byte, count)
 	for i := range messages {
 		if len(rest) < 4 {
 			return nil, inputErrorf(Classify, "the input ends before message %d", i)
@@ -63,7 +67,7 @@ func DecodeMessages(input []byte) ([][]byte, error) {
 		}
 		messages[i], rest = rest[4:4+n], rest[4+n:]
 	}
-	return messages, checkLength(Classify, rest, 0)
+	return messages, checkLength(Classify, len(rest), 0)
 }
 
 // EncodeMessages encodes the input of chat.classify.
@@ -123,12 +127,12 @@ func classify() Kernel {
 			"in: u32 count, then for each u32 length and text; out: for each u32 label (index of the first highest score), i32 score[6]",
 		Unit:  "multiply-adds",
 		Model: chatModel,
-		Work: func(input []byte) (uint64, error) {
+		Parse: func(input []byte) (Input, error) {
 			m, err := DecodeMessages(input)
 			if err != nil {
-				return 0, err
+				return Input{}, err
 			}
-			return ClassifyWork(len(m)), nil
+			return Input{Fields: []uint32{uint32(len(m))}, Arrays: input[4:], Work: ClassifyWork(len(m))}, nil
 		},
 		Reference: func(input []byte) ([]byte, uint64, error) {
 			messages, err := DecodeMessages(input)
@@ -155,31 +159,7 @@ func classify() Kernel {
 			}
 			return out, ClassifyWork(len(messages)), nil
 		},
-		Lower: func(input []byte) (*Program, error) {
-			messages, err := DecodeMessages(input)
-			if err != nil {
-				return nil, err
-			}
-			counts := make([]byte, Features*len(messages))
-			for i, m := range messages {
-				Count(counts[i*Features:][:Features], m)
-			}
-			weights, bias := ChatWeights()
-			wide := make([]uint32, 0, len(bias)+len(weights))
-			for _, b := range bias {
-				wide = append(wide, uint32(b))
-			}
-			for _, w := range weights {
-				wide = append(wide, uint32(int32(w)))
-			}
-			size := 4 * len(messages) * (1 + len(bias))
-			return &Program{
-				Source:  classifySource,
-				Buffers: []Buffer{{Data: encodeWords([]uint32{uint32(len(messages)), Features, uint32(len(bias))})}, {Data: counts}, {Data: encodeWords(wide)}, {Size: size}},
-				Passes:  []Pass{{"main", []int{0, 1, 2, 3}, [3]uint32{uint32(len(messages)), 1, 1}}},
-				Output:  3, Size: size,
-			}, nil
-		},
+		Variants: []Variant{form(Direct, [3]uint32{}, classifySource, lowerClassify)},
 		Random: func(r *rand.Rand, size int) []byte {
 			texts := make([]string, min(max(size, 1), maxMessages))
 			for i := range texts {
@@ -188,6 +168,36 @@ func classify() Kernel {
 			return EncodeMessages(texts...)
 		},
 		Compare: Exact(),
+	}
+}
+
+// wideModel returns the bias and then the weights, as the shader reads them.
+var wideModel = sync.OnceValue(func() []byte {
+	weights, bias := ChatWeights()
+	wide := make([]uint32, 0, len(bias)+len(weights))
+	for _, b := range bias {
+		wide = append(wide, uint32(b))
+	}
+	for _, w := range weights {
+		wide = append(wide, uint32(int32(w)))
+	}
+	return encodeWords(wide)
+})
+
+func lowerClassify(in Input) *Program {
+	count, classes := in.Fields[0], len(Classes())
+	counts := Buffer{Size: Features * int(count), Pack: func(to []byte) {
+		clear(to)
+		messages, _ := splitMessages(count, in.Arrays) // Parse has checked them
+		for i, m := range messages {
+			Count(to[i*Features:][:Features], m)
+		}
+	}}
+	size := 4 * int(count) * (1 + classes)
+	return &Program{
+		Buffers: []Buffer{counts, holding(wideModel()), {Size: size}},
+		Passes:  []Pass{{"main", []uint32{count, Features, uint32(classes)}, Whole(0, 1, 2), [3]uint32{count, 1, 1}}},
+		Output:  2, Size: size,
 	}
 }
 

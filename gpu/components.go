@@ -14,18 +14,19 @@ var componentsSource string
 
 // DecodeComponents parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), then from[edges] and to[edges].
 func DecodeComponents(input []byte) (EdgeList, error) {
-	h, rest, err := componentsHeader(input)
+	in, err := parseComponents(input)
 	if err != nil {
 		return EdgeList{}, err
 	}
-	return readEdges(Components, rest, h[0], h[1])
+	return readEdges(Components, in)
 }
 
-func componentsHeader(input []byte) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readGraphHeader(Components, input, 2); err != nil {
-		return nil, nil, err
+func parseComponents(input []byte) (Input, error) {
+	in, err := parseGraph(Components, input, 2)
+	if err != nil {
+		return Input{}, err
 	}
-	return h, rest, checkLength(Components, rest, 8*uint64(h[1]))
+	return in, checkLength(Components, len(in.Arrays), 8*uint64(in.Fields[1]))
 }
 
 func components() Kernel {
@@ -33,11 +34,9 @@ func components() Kernel {
 		Name: Components,
 		About: "connected components, with edges in both directions, each labelled with its lowest node; " +
 			"in: u32 nodes, edges, u32 from[edges], to[edges]; out: u32 label[nodes]",
-		Unit: "nodes and edges visited",
-		Work: func(input []byte) (uint64, error) {
-			g, err := DecodeComponents(input)
-			return g.size(), err
-		},
+		Unit:  "nodes and edges visited",
+		Parse: parseComponents,
+		Check: func(in Input) error { return checkEnds(Components, in) },
 		Reference: func(input []byte) ([]byte, uint64, error) {
 			g, err := DecodeComponents(input)
 			if err != nil {
@@ -59,7 +58,7 @@ func components() Kernel {
 			}
 			return encodeWords(label), g.size(), nil
 		},
-		Lower: lowerComponents,
+		Variants: []Variant{form(Direct, graphTile, componentsSource, lowerComponents)},
 		Random: func(r *rand.Rand, size int) []byte {
 			g := randomGraph(r, size/2, 2)
 			return encodeWords([]uint32{g.Nodes, g.edges()}, g.From, g.To)
@@ -72,28 +71,17 @@ func components() Kernel {
 //
 // A root that neither hooks nor is hooked onto in one round has only neighbours that joined lower roots, so it hooks in
 // the next. Two rounds therefore at least halve the number of trees in an unfinished component.
-func lowerComponents(input []byte) (*Program, error) {
-	g, err := DecodeComponents(input)
-	if err != nil {
-		return nil, err
-	}
-	nodes := make([]uint32, g.Nodes)
-	for i := range nodes {
-		nodes[i] = uint32(i)
-	}
-	own := encodeWords(nodes)
-	p := &Program{
-		Source:  componentsSource,
-		Buffers: []Buffer{{Data: own}, {Data: own}, {Data: input[8:]}, {Size: 4}},
-		Size:    len(own),
-	}
-	for round := range uint32(2 * (bits.Len32(g.Nodes) - 1)) {
-		p.Buffers = append(p.Buffers, Buffer{Data: encodeWords([]uint32{g.Nodes, g.edges(), round})})
-		params := len(p.Buffers) - 1
-		p.Passes = append(p.Passes, Pass{"hook", []int{params, 0, 1, 3, 2}, oneEach(g.edges())})
-		for reach := uint32(1); reach < g.Nodes; reach *= jumpHops {
-			p.Passes = append(p.Passes, Pass{"jump", []int{params, 0, 1, 3}, oneEach(g.Nodes)})
+func lowerComponents(in Input) *Program {
+	nodes, edges := in.Fields[0], in.Fields[1]
+	own := perNode(nodes, func(node uint32) uint32 { return node })
+	p := &Program{Buffers: []Buffer{own, own, holding(in.Ends()), {Size: 4}}, Size: own.Size}
+	hook, jump := Whole(0, 1, 3, 2), Whole(0, 1, 3)
+	for round := range uint32(2 * (bits.Len32(nodes) - 1)) {
+		params := []uint32{nodes, edges, round}
+		p.Passes = append(p.Passes, Pass{"hook", params, hook, oneEach(edges)})
+		for reach := uint32(1); reach < nodes; reach *= jumpHops {
+			p.Passes = append(p.Passes, Pass{"jump", params, jump, oneEach(nodes)})
 		}
 	}
-	return p, nil
+	return p
 }

@@ -3,7 +3,6 @@ package gpu
 import (
 	"cmp"
 	_ "embed"
-	"encoding/binary"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -34,29 +33,46 @@ type CosineInput struct {
 
 // DecodeCosineTopK parses n (u32, 1 to 2^16), dim (u32, 1 to 3072) and k (u32, 1 to n, at most 1024), then the query
 // and n vectors of dim f32 each. Each element must be zero or have a magnitude from 2^-20 to 2^10.
-func DecodeCosineTopK(input []byte) (in CosineInput, err error) {
-	h, rest, err := cosineHeader(input)
-	if err != nil {
-		return in, err
+func DecodeCosineTopK(input []byte) (CosineInput, error) { return taskLimits.DecodeCosineTopK(input) }
+
+// DecodeCosineTopK is the function of that name, within these limits.
+func (l Limits) DecodeCosineTopK(input []byte) (CosineInput, error) {
+	in, err := l.parseCosine(input, nil)
+	if err == nil {
+		err = checkVectors(in)
 	}
-	n, dim, k := h[0], h[1], h[2]
-	all, err := readFloats(CosineTopK, rest, maxCosineExponent)
 	if err != nil {
-		return in, err
+		return CosineInput{}, err
 	}
-	return CosineInput{int(n), int(dim), int(k), all[:dim], all[dim:]}, nil
+	h := in.Fields
+	return CosineInput{int(h[0]), int(h[1]), int(h[2]), decodeFloats(in.Arrays), decodeFloats(in.Operand)}, nil
 }
 
-func cosineHeader(input []byte) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readHeader(CosineTopK, input, 3); err != nil {
-		return nil, nil, err
+func checkVectors(in Input) error { return checkFloats(CosineTopK, in, maxCosineExponent) }
+
+func (l Limits) parseCosine(head, operand []byte) (Input, error) {
+	h, rest, err := l.readHeader(CosineTopK, head, operand, 3)
+	if err != nil {
+		return Input{}, err
 	}
-	n, dim, k := h[0], h[1], h[2]
-	return h, rest, cmp.Or(
+	if err := checkSearch(h[0], h[1], h[2]); err != nil {
+		return Input{}, err
+	}
+	n, dim := uint64(h[0]), uint64(h[1])
+	in, err := Input{Fields: h, Work: (2*n + 1) * dim}.divide(CosineTopK, rest, operand, 4*dim, 4*n*dim)
+	// The length comes first, since no task can be too large for a buffer, and the text of a task's error enters digests.
+	return in, cmp.Or(err, checkSearchBuffer(h[0], h[1]))
+}
+
+func checkSearch(n, dim, k uint32) error {
+	return cmp.Or(
 		checkRange(CosineTopK, "n", n, 1, maxVectors),
 		checkRange(CosineTopK, "dim", dim, 1, maxDim),
-		checkRange(CosineTopK, "k", k, 1, min(n, maxTopK)),
-		checkLength(CosineTopK, rest, 4*uint64(n+1)*uint64(dim)))
+		checkRange(CosineTopK, "k", k, 1, min(n, maxTopK)))
+}
+
+func checkSearchBuffer(n, dim uint32) error {
+	return checkBuffer(CosineTopK, "the vectors", 4*uint64(n)*roundUp(uint64(dim), 8))
 }
 
 // EncodeCosineTopK encodes a search for the k vectors nearest to query. Values below 2^-20 in magnitude, which real
@@ -103,19 +119,18 @@ func (in CosineInput) score(i int, qq float32) float32 {
 	return qv / float32(math.Sqrt(float64(qq*dotInLanes(v, v))))
 }
 
-func cosineTopK() Kernel {
+func cosineTopK(l Limits) Kernel {
 	return Kernel{
 		Name: CosineTopK,
 		About: "the k vectors with the greatest q·v / sqrt(q·q × v·v), best first, ties by lower index, 0 for a zero vector; " +
 			"in: u32 n, dim, k, f32 q[dim], v[n][dim]; out: (u32 index, f32 score)[k]",
-		Unit:   "multiply-adds",
-		Floats: true,
-		Work: func(input []byte) (uint64, error) {
-			in, err := DecodeCosineTopK(input)
-			return in.work(), err
-		},
+		Unit:      "multiply-adds",
+		Floats:    true,
+		Parse:     func(input []byte) (Input, error) { return l.parseCosine(input, nil) },
+		ParseWith: l.parseCosine,
+		Check:     checkVectors,
 		Reference: func(input []byte) ([]byte, uint64, error) {
-			in, err := DecodeCosineTopK(input)
+			in, err := l.DecodeCosineTopK(input)
 			if err != nil {
 				return nil, 0, err
 			}
@@ -132,50 +147,41 @@ func cosineTopK() Kernel {
 			}
 			return encodeWords(out), in.work(), nil
 		},
-		Variants: floatVariants(lowerCosineTopK, lowerCosineTiled),
-		Random:   randomCosineTopK,
-		Compare:  Exact(),
-		Close:    closeMatches,
+		Variants: slices.Concat(
+			floatForm(Direct, [3]uint32{256, 8}, cosineSource, lowerCosineTopK),
+			floatForm(Tiled, [3]uint32{32, 32}, cosineSource, lowerCosineTiled)),
+		Random:  randomCosineTopK,
+		Compare: Exact(),
+		Close:   closeMatches,
 	}
 }
 
 // lowerCosineTopK scores every vector, then merges sorted runs in pairs, keeping the best k of each.
-func lowerCosineTopK(input []byte) (*Program, error) {
-	in, err := DecodeCosineTopK(input)
-	if err != nil {
-		return nil, err
-	}
-	n, k, octets := uint32(in.N), uint32(in.K), workgroups(uint32(in.Dim), 8)
-	qq := math.Float32bits(dotInLanes(in.Query, in.Query))
-	query, vectors := input[12:12+4*in.Dim], input[12+4*in.Dim:]
-	params := func(run uint32) Buffer { return Buffer{Data: encodeWords([]uint32{n, octets, k, qq, run, 0})} }
+func lowerCosineTopK(in Input) *Program {
+	n, dim, k := in.Fields[0], int(in.Fields[1]), in.Fields[2]
+	query := decodeFloats(in.Arrays)
+	qq := math.Float32bits(dotInLanes(query, query))
+	params := func(run uint32) []uint32 { return []uint32{n, workgroups(uint32(dim), 8), k, qq, run} }
 	p := &Program{
-		Source: cosineSource,
 		Buffers: []Buffer{
-			{Size: 8 * in.N}, {Size: 8 * in.N}, {Data: padRows(vectors, 4*in.Dim, 32*int(octets), in.N)}, params(0),
-			{Data: query, Size: 4 * maxDim},
+			{Size: 8 * int(n)}, {Size: 8 * int(n)}, paddedOperand(in.Operand, 4*dim, 4*roundUp(dim, 8)), {Data: in.Arrays, Size: 4 * maxDim},
 		},
-		Passes: []Pass{{"score", []int{3, 2, None, 0, 4}, oneEach(n)}},
-		Size:   8 * in.K,
+		Passes: []Pass{{"score", params(0), Whole(2, None, 0, 3), oneEach(n)}},
+		Size:   8 * int(k),
 	}
 	for run := uint32(1); run < n; run *= 2 {
-		p.Buffers = append(p.Buffers, params(run))
-		p.Passes = append(p.Passes, Pass{"merge", []int{len(p.Buffers) - 1, None, p.Output, 1 - p.Output}, oneEach(n)})
+		p.Passes = append(p.Passes, Pass{"merge", params(run), Whole(None, p.Output, 1-p.Output), oneEach(n)})
 		p.Output = 1 - p.Output
 	}
-	return p, nil
+	return p
 }
 
 // lowerCosineTiled is lowerCosineTopK with a workgroup for every 32 vectors.
-func lowerCosineTiled(input []byte) (*Program, error) {
-	p, err := lowerCosineTopK(input)
-	if err != nil {
-		return nil, err
-	}
-	n := binary.LittleEndian.Uint32(input)
+func lowerCosineTiled(in Input) *Program {
+	p := lowerCosineTopK(in)
 	p.Passes[0].Entry = "score_tiled"
-	p.Passes[0].Groups = [3]uint32{1, workgroups(n, 32), 1}
-	return p, nil
+	p.Passes[0].Groups = [3]uint32{1, workgroups(in.Fields[0], 32), 1}
+	return p
 }
 
 func randomCosineTopK(r *rand.Rand, size int) []byte {

@@ -9,15 +9,6 @@ struct Entry { index: u32, score: f32 }
 @group(0) @binding(3) var<storage, read_write> entries: array<Entry>;
 @group(0) @binding(4) var<uniform> query: array<vec4<f32>, 768>;
 
-// guard returns x, but hides from the compiler where it came from. See variant.go.
-fn guard(x: f32) -> f32 { return bitcast<f32>(bitcast<u32>(x) ^ params.zero); }
-
-fn guard4(v: vec4<f32>) -> vec4<f32> { return bitcast<vec4<f32>>(bitcast<vec4<u32>>(v) ^ vec4<u32>(params.zero)); }
-
-fn add_product(sum: f32, x: f32, y: f32) -> f32 { return guard(sum + guard(x * y)); }
-
-fn add_products(sum: vec4<f32>, x: vec4<f32>, y: vec4<f32>) -> vec4<f32> { return guard4(sum + guard4(x * y)); }
-
 fn fold(low: vec4<f32>, high: vec4<f32>) -> f32 {
     let s = guard4(low + high);
     return guard(guard(s.x + s.z) + guard(s.y + s.w));

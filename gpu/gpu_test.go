@@ -3,6 +3,7 @@ package gpu
 import (
 	"bytes"
 	"encoding/binary"
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -130,8 +131,7 @@ func TestBadInputs(t *testing.T) {
 		k, _ := Find(c.kernel)
 		_, e1 := k.Work(c.input)
 		_, _, e2 := k.Reference(c.input)
-		_, e3 := k.Lower(c.input)
-		for _, err := range []error{e1, e2, e3} {
+		for _, err := range []error{e1, e2} {
 			if err == nil || !strings.HasPrefix(err.Error(), c.kernel+": ") || !strings.Contains(err.Error(), c.want) {
 				t.Errorf("%s: %v, want %q", c.kernel, err, c.want)
 			}
@@ -209,7 +209,7 @@ func TestCosineIsWithinItsTolerance(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	out, _, _ := cosineTopK().Reference(input)
+	out, _, _ := cosineTopK(taskLimits).Reference(input)
 	for entry := range slices.Chunk(decodeWords(out), 2) {
 		var qv, qq, vv float64
 		for i, x := range vectors[entry[0]] {
@@ -257,12 +257,27 @@ func FuzzKernels(f *testing.F) {
 		k := All()[int(which)%len(All())]
 		work, err := k.Work(input)
 		out, counted, referr := k.Reference(input)
-		p, lowerr := k.Lower(input)
-		if (err == nil) != (referr == nil) || (err == nil) != (lowerr == nil) {
-			t.Fatalf("%s: Work says %v, Reference %v, Lower %v", k.Name, err, referr, lowerr)
+		if fmt.Sprint(err) != fmt.Sprint(referr) || work != counted {
+			t.Fatalf("%s: Work says %d and %v, Reference %d and %v", k.Name, work, err, counted, referr)
 		}
-		if err == nil && (work != counted || len(out) != p.Size) {
-			t.Fatalf("%s: work %d or %d, output %d or %d bytes", k.Name, work, counted, len(out), p.Size)
+		if err != nil {
+			return
+		}
+		in, _ := k.Parse(input)
+		for _, v := range k.Variants {
+			p := v.Lower(in)
+			result := make([]byte, p.Size)
+			if p.Finish != nil {
+				result = p.Finish(result)
+			}
+			if len(result) != len(out) {
+				t.Fatalf("%s, %s: output %d or %d bytes", k.Name, v.Name, len(out), len(result))
+			}
+			for _, b := range p.Buffers {
+				if b.Pack != nil {
+					b.Pack(make([]byte, b.Size))
+				}
+			}
 		}
 	})
 }

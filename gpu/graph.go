@@ -1,6 +1,9 @@
 package gpu
 
-import "math/rand/v2"
+import (
+	"encoding/binary"
+	"math/rand/v2"
+)
 
 // Limits of the graph kernels.
 const (
@@ -15,26 +18,52 @@ type EdgeList struct {
 	From, To []uint32
 }
 
-// readGraphHeader reads count leading integers, of which the first two are the numbers of nodes and edges.
-func readGraphHeader(kernel string, input []byte, count int) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readHeader(kernel, input, count); err != nil {
-		return nil, nil, err
+// parseGraph reads count leading integers, of which the first two are the numbers of nodes and edges. It leaves the other
+// fields and the length to its caller.
+func parseGraph(kernel string, input []byte, count int) (Input, error) {
+	h, rest, err := readHeader(kernel, input, count)
+	if err != nil {
+		return Input{}, err
 	}
 	if err := checkRange(kernel, "nodes", h[0], 1, maxNodes); err != nil {
-		return nil, nil, err
+		return Input{}, err
 	}
-	return h, rest, checkRange(kernel, "edges", h[1], 0, maxEdges)
+	return Input{Fields: h, Arrays: rest, Work: uint64(h[0]) + uint64(h[1])}, checkRange(kernel, "edges", h[1], 0, maxEdges)
 }
 
-// readEdges parses from[edges] and to[edges]. The caller has checked that they are all of rest.
-func readEdges(kernel string, rest []byte, nodes, edges uint32) (EdgeList, error) {
-	all := decodeWords(rest)
-	for i, v := range all {
-		if v >= nodes {
-			return EdgeList{}, inputErrorf(kernel, "end %d of the edges is node %d; there are %d nodes", i, v, nodes)
+// Ends returns from[edges] and to[edges], with which the input of every graph kernel ends.
+func (in Input) Ends() []byte { return in.Arrays[len(in.Arrays)-8*int(in.Fields[1]):] }
+
+// checkEnds checks that every edge of a graph kernel's input joins two of its nodes.
+func checkEnds(kernel string, in Input) error {
+	nodes, ends := in.Fields[0], in.Ends()
+	for i := range len(ends) / 4 {
+		if v := binary.LittleEndian.Uint32(ends[4*i:]); v >= nodes {
+			return inputErrorf(kernel, "end %d of the edges is node %d; there are %d nodes", i, v, nodes)
 		}
 	}
-	return EdgeList{nodes, all[:edges], all[edges:]}, nil
+	return nil
+}
+
+// readEdges checks and decodes the graph of a graph kernel's input.
+func readEdges(kernel string, in Input) (EdgeList, error) {
+	if err := checkEnds(kernel, in); err != nil {
+		return EdgeList{}, err
+	}
+	all, edges := decodeWords(in.Ends()), in.Fields[1]
+	return EdgeList{in.Fields[0], all[:edges], all[edges:]}, nil
+}
+
+// graphTile is the Variant.Tile of the graph kernels, which have an invocation for each node or edge.
+var graphTile = [3]uint32{256, 256}
+
+// perNode returns a buffer with a word for each node.
+func perNode(nodes uint32, word func(node uint32) uint32) Buffer {
+	return Buffer{Size: 4 * int(nodes), Pack: func(to []byte) {
+		for i := range nodes {
+			binary.LittleEndian.PutUint32(to[4*i:], word(i))
+		}
+	}}
 }
 
 // size returns the number of nodes and edges.
@@ -61,6 +90,3 @@ func randomGraph(r *rand.Rand, edges, maxDegree int) EdgeList {
 	}
 	return EdgeList{uint32(nodes), ends[:edges], ends[edges:]}
 }
-
-// oneEach returns a dispatch with an invocation for each of n items, for an entry point with 256 to a workgroup.
-func oneEach(n uint32) [3]uint32 { return [3]uint32{max(workgroups(n, 256), 1), 1, 1} }

@@ -16,28 +16,31 @@ type MatMulInt8Input struct {
 }
 
 // DecodeMatMulInt8 parses m, k and n (u32 each, 1 to 1024), then A and B as i8. No sum exceeds 2^24 in magnitude.
-func DecodeMatMulInt8(input []byte) (in MatMulInt8Input, err error) {
-	h, rest, err := productHeader(MatMulInt8, input, 1)
+func DecodeMatMulInt8(input []byte) (MatMulInt8Input, error) {
+	return taskLimits.DecodeMatMulInt8(input)
+}
+
+// DecodeMatMulInt8 is the function of that name, within these limits.
+func (l Limits) DecodeMatMulInt8(input []byte) (MatMulInt8Input, error) {
+	in, err := l.parseProduct(MatMulInt8, 1, input, nil)
 	if err != nil {
-		return in, err
+		return MatMulInt8Input{}, err
 	}
-	m, k, n := int(h[0]), int(h[1]), int(h[2])
-	return MatMulInt8Input{m, k, n, rest[:m*k], rest[m*k:]}, nil
+	m, k, n := sides(in)
+	return MatMulInt8Input{m, k, n, in.Arrays, in.Operand}, nil
 }
 
 func (in MatMulInt8Input) work() uint64 { return uint64(in.M) * uint64(in.K) * uint64(in.N) }
 
-func matMulInt8() Kernel {
+func matMulInt8(l Limits) Kernel {
 	return Kernel{
-		Name:  MatMulInt8,
-		About: "C = A·B in integers; in: u32 m, k, n, i8 A[m][k], B[k][n]; out: i32 C[m][n]",
-		Unit:  "multiply-adds",
-		Work: func(input []byte) (uint64, error) {
-			in, err := DecodeMatMulInt8(input)
-			return in.work(), err
-		},
+		Name:      MatMulInt8,
+		About:     "C = A·B in integers; in: u32 m, k, n, i8 A[m][k], B[k][n]; out: i32 C[m][n]",
+		Unit:      "multiply-adds",
+		Parse:     func(input []byte) (Input, error) { return l.parseProduct(MatMulInt8, 1, input, nil) },
+		ParseWith: func(head, operand []byte) (Input, error) { return l.parseProduct(MatMulInt8, 1, head, operand) },
 		Reference: func(input []byte) ([]byte, uint64, error) {
-			in, err := DecodeMatMulInt8(input)
+			in, err := l.DecodeMatMulInt8(input)
 			if err != nil {
 				return nil, 0, err
 			}
@@ -53,7 +56,9 @@ func matMulInt8() Kernel {
 			}
 			return encodeWords(c), in.work(), nil
 		},
-		Variants: []Variant{{Direct, lowerMatMulInt8}, {Tiled, lowerMatMulInt8Tiled}},
+		Variants: []Variant{
+			int8Form(Direct, "main", [3]uint32{32, 4, 32}), int8Form(Tiled, "tiled", [3]uint32{64, 64, 64}), int8Form(Thin, "thin", [3]uint32{1, 64, 256}),
+		},
 		Random: func(r *rand.Rand, size int) []byte {
 			m, k, n := randomShape(r, size)
 			input := encodeWords([]uint32{m, k, n})
@@ -66,31 +71,18 @@ func matMulInt8() Kernel {
 	}
 }
 
-// lowerMatMulInt8 pads all sides to multiples of four, the number of elements in a word.
-func lowerMatMulInt8(input []byte) (*Program, error) {
-	in, err := DecodeMatMulInt8(input)
-	if err != nil {
-		return nil, err
-	}
-	m, k, n := (in.M+3)&^3, (in.K+3)&^3, (in.N+3)&^3
-	return &Program{
-		Source: matMulInt8Source,
-		Buffers: []Buffer{
-			{Data: input[:12]}, {Data: padRows(in.A, in.K, k, m)}, {Data: padRows(in.B, in.N, n, k)}, {Size: 4 * in.M * in.N},
-		},
-		Passes: []Pass{{"main", []int{0, 1, 2, 3}, [3]uint32{workgroups(uint32(n), 32), workgroups(uint32(m), 32), 1}}},
-		Output: 3, Size: 4 * in.M * in.N,
-	}, nil
-}
-
-// lowerMatMulInt8Tiled is lowerMatMulInt8 with the entry point that uses workgroup memory.
-func lowerMatMulInt8Tiled(input []byte) (*Program, error) {
-	p, err := lowerMatMulInt8(input)
-	if err != nil {
-		return nil, err
-	}
-	h := decodeWords(input[:12])
-	p.Passes[0].Entry = "tiled"
-	p.Passes[0].Groups = productTiles(h[0], h[2])
-	return p, nil
+// int8Form returns a form with a workgroup for each tile of C. Rows are padded to multiples of four, the number of elements in a word.
+func int8Form(name, entry string, tile [3]uint32) Variant {
+	return form(name, tile, matMulInt8Source, func(in Input) *Program {
+		m, k, n := sides(in)
+		groups := productTiles(in, tile)
+		if name == Thin { // a sum of integers can be divided
+			groups[2] = workgroups(uint32(k), tile[1])
+		}
+		return &Program{
+			Buffers: []Buffer{paddedRows(in.Arrays, k, roundUp(k, 4)), paddedOperand(in.Operand, n, roundUp(n, 4)), {Size: 4 * m * n}},
+			Passes:  []Pass{{entry, in.Fields, Whole(0, 1, 2), groups}},
+			Output:  2, Size: 4 * m * n,
+		}
+	})
 }

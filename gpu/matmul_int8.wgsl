@@ -1,4 +1,5 @@
 // C = A·B in integers. A word holds four neighbours in a row, and each invocation computes a 4×4 tile of C.
+// Beyond the last step along k, A is padded with zeros, so B may repeat its last row.
 struct Shape { m: u32, k: u32, n: u32 }
 
 @group(0) @binding(0) var<uniform> shape: Shape;
@@ -13,6 +14,9 @@ fn times(word: i32, b0: vec4<i32>, b1: vec4<i32>, b2: vec4<i32>, b3: vec4<i32>) 
     return x.x * b0 + x.y * b1 + x.z * b2 + x.w * b3;
 }
 
+// read_b returns four neighbours in a row of B.
+fn read_b(row: u32, word: u32) -> vec4<i32> { return widen(b[min(row, shape.k - 1u) * ((shape.n + 3u) / 4u) + word]); }
+
 fn put(row: u32, col: u32, v: vec4<i32>) {
     if (row >= shape.m) { return; }
     for (var j = 0u; j < 4u && col + j < shape.n; j++) {
@@ -26,21 +30,20 @@ fn main(@builtin(global_invocation_id) id: vec3<u32>) {
     let row = id.y * 4u;
     if (row >= shape.m || col >= shape.n) { return; }
     let depth = (shape.k + 3u) / 4u;
-    let width = (shape.n + 3u) / 4u;
+    let rows = min(vec4<u32>(row) + vec4<u32>(0u, 1u, 2u, 3u), vec4<u32>(shape.m - 1u)) * depth;
     var s0 = vec4<i32>();
     var s1 = vec4<i32>();
     var s2 = vec4<i32>();
     var s3 = vec4<i32>();
     for (var k = 0u; k < depth; k++) {
-        let at = 4u * k * width + id.x;
-        let b0 = widen(b[at]);
-        let b1 = widen(b[at + width]);
-        let b2 = widen(b[at + 2u * width]);
-        let b3 = widen(b[at + 3u * width]);
-        s0 += times(a[row * depth + k], b0, b1, b2, b3);
-        s1 += times(a[(row + 1u) * depth + k], b0, b1, b2, b3);
-        s2 += times(a[(row + 2u) * depth + k], b0, b1, b2, b3);
-        s3 += times(a[(row + 3u) * depth + k], b0, b1, b2, b3);
+        let b0 = read_b(4u * k, id.x);
+        let b1 = read_b(4u * k + 1u, id.x);
+        let b2 = read_b(4u * k + 2u, id.x);
+        let b3 = read_b(4u * k + 3u, id.x);
+        s0 += times(a[rows.x + k], b0, b1, b2, b3);
+        s1 += times(a[rows.y + k], b0, b1, b2, b3);
+        s2 += times(a[rows.z + k], b0, b1, b2, b3);
+        s3 += times(a[rows.w + k], b0, b1, b2, b3);
     }
     put(row, col, s0);
     put(row + 1u, col, s1);
@@ -93,4 +96,20 @@ fn tiled(@builtin(workgroup_id) group: vec3<u32>, @builtin(local_invocation_id) 
     put(row + 1u, 4u * b_word, s1);
     put(row + 2u, 4u * b_word, s2);
     put(row + 3u, 4u * b_word, s3);
+}
+
+@group(0) @binding(3) var<storage, read_write> totals: array<atomic<i32>>; // c, for thin
+
+// thin has an invocation for four neighbours in a row of C and 64 steps along k, so that even one row fills a GPU.
+@compute @workgroup_size(64)
+fn thin(@builtin(global_invocation_id) id: vec3<u32>) {
+    let depth = (shape.k + 3u) / 4u;
+    if (4u * id.x >= shape.n) { return; }
+    var s = vec4<i32>();
+    for (var k = 16u * id.z; k < min(16u * id.z + 16u, depth); k++) {
+        s += times(a[id.y * depth + k], read_b(4u * k, id.x), read_b(4u * k + 1u, id.x), read_b(4u * k + 2u, id.x), read_b(4u * k + 3u, id.x));
+    }
+    for (var j = 0u; j < 4u && 4u * id.x + j < shape.n; j++) {
+        atomicAdd(&totals[id.y * shape.n + 4u * id.x + j], s[j]);
+    }
 }

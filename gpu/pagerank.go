@@ -25,22 +25,25 @@ type Graph struct {
 // DecodeGraph parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), rounds (u32, 1 to 64), then from[edges] and
 // to[edges]. A repeated edge counts each time.
 func DecodeGraph(input []byte) (g Graph, err error) {
-	h, rest, err := pageRankHeader(input)
+	in, err := parsePageRank(input)
 	if err != nil {
 		return g, err
 	}
-	list, err := readEdges(PageRank, rest, h[0], h[1])
+	list, err := readEdges(PageRank, in)
 	if err != nil {
 		return g, err
 	}
-	return Graph{list.Nodes, h[2], list.From, list.To}, nil
+	return Graph{list.Nodes, in.Fields[2], list.From, list.To}, nil
 }
 
-func pageRankHeader(input []byte) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readGraphHeader(PageRank, input, 3); err != nil {
-		return nil, nil, err
+func parsePageRank(input []byte) (Input, error) {
+	in, err := parseGraph(PageRank, input, 3)
+	if err != nil {
+		return Input{}, err
 	}
-	return h, rest, cmp.Or(checkRange(PageRank, "rounds", h[2], 1, maxRounds), checkLength(PageRank, rest, 8*uint64(h[1])))
+	edges, rounds := in.Fields[1], in.Fields[2]
+	in.Work *= uint64(rounds)
+	return in, cmp.Or(checkRange(PageRank, "rounds", rounds, 1, maxRounds), checkLength(PageRank, len(in.Arrays), 8*uint64(edges)))
 }
 
 func (g Graph) edgeList() EdgeList { return EdgeList{g.Nodes, g.From, g.To} }
@@ -77,11 +80,9 @@ func pageRank() Kernel {
 		Name: PageRank,
 		About: "PageRank in u32 fixed point (1 = 2^30, damping 17/20, every division rounded down, the rank of dangling nodes is spread evenly); " +
 			"in: u32 nodes, edges, rounds, u32 from[edges], to[edges]; out: u32 rank[nodes]",
-		Unit: "nodes and edges visited",
-		Work: func(input []byte) (uint64, error) {
-			g, err := DecodeGraph(input)
-			return g.work(), err
-		},
+		Unit:  "nodes and edges visited",
+		Parse: parsePageRank,
+		Check: func(in Input) error { return checkEnds(PageRank, in) },
 		Reference: func(input []byte) ([]byte, uint64, error) {
 			g, err := DecodeGraph(input)
 			if err != nil {
@@ -93,13 +94,7 @@ func pageRank() Kernel {
 			}
 			return encodeWords(rank), g.work(), nil
 		},
-		Lower: func(input []byte) (*Program, error) {
-			g, err := DecodeGraph(input)
-			if err != nil {
-				return nil, err
-			}
-			return lowerRounds(g.edgeList(), g.Rounds, encodeWords(evenRanks(g.Nodes)), 0), nil
-		},
+		Variants: []Variant{form(Direct, graphTile, pageRankSource, lowerPageRank)},
 		Random: func(r *rand.Rand, size int) []byte {
 			g := randomGraph(r, size/2, 8)
 			return encodeWords([]uint32{g.Nodes, g.edges(), uint32(1 + r.IntN(20))}, g.From, g.To)
@@ -108,26 +103,27 @@ func pageRank() Kernel {
 	}
 }
 
-// lowerRounds returns a program that runs rounds of PageRank on the ranks in result, which start at word offset.
-func lowerRounds(g EdgeList, rounds uint32, result []byte, offset uint32) *Program {
-	ends := make([]uint32, 2*len(g.From))
-	for e, from := range g.From {
-		ends[2*e], ends[2*e+1] = from, g.To[e]
-	}
+func lowerPageRank(in Input) *Program {
+	even := RankOne / in.Fields[0]
+	return lowerRounds(in, in.Fields[2], perNode(in.Fields[0], func(uint32) uint32 { return even }))
+}
+
+// lowerRounds returns a program that runs rounds of PageRank on the given ranks, and has the new ones as its result.
+func lowerRounds(in Input, rounds uint32, ranks Buffer) *Program {
+	const rank, given, received, ends, links, dangling = 0, 1, 2, 3, 4, 5
+	nodes, edges := in.Fields[0], in.Fields[1]
+	zeros := Buffer{Size: ranks.Size}
 	p := &Program{
-		Source: pageRankSource,
-		Buffers: []Buffer{
-			{Data: result}, {Size: 4 * int(g.Nodes)}, {Size: 4 * int(g.Nodes)}, {Data: encodeWords(ends), Size: 8},
-			{Data: encodeWords(g.outDegrees())}, {Size: 4 * int(rounds+1)},
-		},
-		Size: len(result),
+		Buffers: []Buffer{rank: ranks, given: zeros, received: zeros, ends: holding(in.Ends()), links: zeros, dangling: {Size: 4 * int(rounds+1)}},
+		Passes:  []Pass{{"count", []uint32{nodes, edges}, Whole(None, None, ends, None, links), oneEach(edges)}},
+		Size:    ranks.Size,
 	}
+	share, send := Whole(given, received, None, rank, links, dangling), Whole(given, received, ends)
 	for round := range rounds + 1 {
-		p.Buffers = append(p.Buffers, Buffer{Data: encodeWords([]uint32{g.Nodes, g.edges(), round, offset})})
-		params := len(p.Buffers) - 1
-		p.Passes = append(p.Passes, Pass{"share", []int{params, 1, 2, None, 0, 4, 5}, oneEach(g.Nodes)})
+		params := []uint32{nodes, edges, round}
+		p.Passes = append(p.Passes, Pass{"share", params, share, oneEach(nodes)})
 		if round < rounds {
-			p.Passes = append(p.Passes, Pass{"send", []int{params, 1, 2, 3}, oneEach(g.edges())})
+			p.Passes = append(p.Passes, Pass{"send", params, send, oneEach(edges)})
 		}
 	}
 	return p

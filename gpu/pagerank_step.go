@@ -1,6 +1,9 @@
 package gpu
 
 import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
 	"math/rand/v2"
 )
 
@@ -14,27 +17,37 @@ type RankState struct {
 // DecodeRankState parses nodes (u32, 1 to 2^17), edges (u32, 0 to 2^19), step (u32), then rank[nodes], from[edges] and
 // to[edges]. The ranks must add up to at most RankOne, which a step preserves.
 func DecodeRankState(input []byte) (s RankState, err error) {
-	h, rest, err := rankStateHeader(input)
+	in, err := parseRankState(input)
+	if err == nil {
+		err = CheckRanks(in)
+	}
 	if err != nil {
 		return s, err
 	}
-	rank := decodeWords(rest[:4*h[0]])
-	var sum uint64
-	for _, r := range rank {
-		sum += uint64(r)
-	}
-	if sum > RankOne {
-		return s, inputErrorf(PageRankStep, "the ranks add up to %d; at most 2^30 is allowed", sum)
-	}
-	g, err := readEdges(PageRankStep, rest[4*h[0]:], h[0], h[1])
-	return RankState{g, h[2], rank}, err
+	g, err := readEdges(PageRankStep, in)
+	return RankState{g, in.Fields[2], decodeWords(ranksOf(in))}, err
 }
 
-func rankStateHeader(input []byte) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readGraphHeader(PageRankStep, input, 3); err != nil {
-		return nil, nil, err
+func parseRankState(input []byte) (Input, error) {
+	in, err := parseGraph(PageRankStep, input, 3)
+	if err != nil {
+		return Input{}, err
 	}
-	return h, rest, checkLength(PageRankStep, rest, 4*uint64(h[0])+8*uint64(h[1]))
+	return in, checkLength(PageRankStep, len(in.Arrays), 4*uint64(in.Fields[0])+8*uint64(in.Fields[1]))
+}
+
+func ranksOf(in Input) []byte { return in.Arrays[:4*in.Fields[0]] }
+
+// CheckRanks checks that the ranks in an input of pagerank.step add up to at most RankOne.
+func CheckRanks(in Input) error {
+	var sum uint64
+	for b := ranksOf(in); len(b) >= 4; b = b[4:] {
+		sum += uint64(binary.LittleEndian.Uint32(b))
+	}
+	if sum > RankOne {
+		return inputErrorf(PageRankStep, "the ranks add up to %d; at most 2^30 is allowed", sum)
+	}
+	return nil
 }
 
 func (s RankState) encode() []byte {
@@ -46,11 +59,9 @@ func pageRankStep() Kernel {
 		Name: PageRankStep,
 		About: "one round of pagerank.u32, which can be iterated; in: u32 nodes, edges, step, u32 rank[nodes], from[edges], to[edges]; " +
 			"out: the same, with step + 1 and the new ranks",
-		Unit: "nodes and edges visited",
-		Work: func(input []byte) (uint64, error) {
-			s, err := DecodeRankState(input)
-			return s.size(), err
-		},
+		Unit:  "nodes and edges visited",
+		Parse: parseRankState,
+		Check: func(in Input) error { return cmp.Or(CheckRanks(in), checkEnds(PageRankStep, in)) },
 		Reference: func(input []byte) ([]byte, uint64, error) {
 			s, err := DecodeRankState(input)
 			if err != nil {
@@ -58,14 +69,7 @@ func pageRankStep() Kernel {
 			}
 			return RankState{s.EdgeList, s.Step + 1, nextRanks(s.EdgeList, s.Rank)}.encode(), s.size(), nil
 		},
-		Lower: func(input []byte) (*Program, error) {
-			s, err := DecodeRankState(input)
-			if err != nil {
-				return nil, err
-			}
-			s.Step++
-			return lowerRounds(s.EdgeList, 1, s.encode(), 3), nil
-		},
+		Variants: []Variant{form(Direct, graphTile, pageRankSource, lowerPageRankStep)},
 		Random: func(r *rand.Rand, size int) []byte {
 			g := randomGraph(r, size/3, 4)
 			rank := make([]uint32, g.Nodes) // uneven, so that even tiny inputs differ from each other
@@ -76,4 +80,14 @@ func pageRankStep() Kernel {
 		},
 		Compare: Exact(),
 	}
+}
+
+// lowerPageRankStep reads back only the ranks, since the edges do not change.
+func lowerPageRankStep(in Input) *Program {
+	p := lowerRounds(in, 1, holding(ranksOf(in)))
+	p.Finish = func(ranks []byte) []byte {
+		header := encodeWords([]uint32{in.Fields[0], in.Fields[1], in.Fields[2] + 1})
+		return bytes.Join([][]byte{header, ranks, in.Ends()}, nil)
+	}
+	return p
 }

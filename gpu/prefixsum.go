@@ -18,18 +18,20 @@ var prefixSumSource string
 
 // DecodePrefixSum parses n (u32, 1 to 2^20) and n numbers.
 func DecodePrefixSum(input []byte) ([]uint32, error) {
-	_, rest, err := prefixSumHeader(input)
+	in, err := parsePrefixSum(input)
 	if err != nil {
 		return nil, err
 	}
-	return decodeWords(rest), nil
+	return decodeWords(in.Arrays), nil
 }
 
-func prefixSumHeader(input []byte) (h []uint32, rest []byte, err error) {
-	if h, rest, err = readHeader(PrefixSum, input, 1); err != nil {
-		return nil, nil, err
+func parsePrefixSum(input []byte) (Input, error) {
+	h, rest, err := readHeader(PrefixSum, input, 1)
+	if err != nil {
+		return Input{}, err
 	}
-	return h, rest, cmp.Or(checkRange(PrefixSum, "n", h[0], 1, maxNumbers), checkLength(PrefixSum, rest, 4*uint64(h[0])))
+	err = cmp.Or(checkRange(PrefixSum, "n", h[0], 1, maxNumbers), checkLength(PrefixSum, len(rest), 4*uint64(h[0])))
+	return Input{Fields: h, Arrays: rest, Work: uint64(h[0])}, err
 }
 
 func prefixSum() Kernel {
@@ -37,10 +39,7 @@ func prefixSum() Kernel {
 		Name:  PrefixSum,
 		About: "inclusive prefix sums modulo 2^32; in: u32 n, u32 x[n]; out: u32 y[n] with y[i] = x[0] + … + x[i]",
 		Unit:  "numbers",
-		Work: func(input []byte) (uint64, error) {
-			x, err := DecodePrefixSum(input)
-			return uint64(len(x)), err
-		},
+		Parse: parsePrefixSum,
 		Reference: func(input []byte) ([]byte, uint64, error) {
 			x, err := DecodePrefixSum(input)
 			if err != nil {
@@ -51,24 +50,7 @@ func prefixSum() Kernel {
 			}
 			return encodeWords(x), uint64(len(x)), nil
 		},
-		Lower: func(input []byte) (*Program, error) {
-			x, err := DecodePrefixSum(input)
-			if err != nil {
-				return nil, err
-			}
-			n := uint32(len(x))
-			blocks := workgroups(n, scanBlock)
-			return &Program{
-				Source:  prefixSumSource,
-				Buffers: []Buffer{{Data: input[:4]}, {Data: input[4:]}, {Size: 4 * int(n)}, {Size: 4 * int(blocks)}},
-				Passes: []Pass{
-					{"scan_blocks", []int{0, 1, 2, 3}, [3]uint32{blocks, 1, 1}},
-					{"scan_sums", []int{None, None, None, 3}, [3]uint32{1, 1, 1}},
-					{"add_sums", []int{0, None, 2, 3}, [3]uint32{blocks, 1, 1}},
-				},
-				Output: 2, Size: 4 * int(n),
-			}, nil
-		},
+		Variants: []Variant{form(Direct, [3]uint32{scanBlock}, prefixSumSource, lowerPrefixSum)},
 		Random: func(r *rand.Rand, size int) []byte {
 			x := make([]uint32, min(max(size, 1), maxNumbers))
 			for i := range x {
@@ -77,5 +59,19 @@ func prefixSum() Kernel {
 			return encodeWords([]uint32{uint32(len(x))}, x)
 		},
 		Compare: Exact(),
+	}
+}
+
+func lowerPrefixSum(in Input) *Program {
+	blocks := workgroups(in.Fields[0], scanBlock)
+	params := []uint32{in.Fields[0], blocks}
+	return &Program{
+		Buffers: []Buffer{holding(in.Arrays), {Size: 4 * int(blocks)}},
+		Passes: []Pass{
+			{"scan_blocks", params, Whole(0, 1), [3]uint32{blocks, 1, 1}},
+			{"scan_sums", params, Whole(None, 1), [3]uint32{1, 1, 1}},
+			{"add_sums", params, Whole(0, 1), [3]uint32{blocks, 1, 1}},
+		},
+		Size: len(in.Arrays),
 	}
 }

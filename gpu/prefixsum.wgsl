@@ -1,9 +1,10 @@
 // Inclusive prefix sums in three passes: each workgroup scans a block of 1024 numbers, one workgroup scans the sums of the
 // blocks, and each block adds the sum of those before it. An invocation holds four neighbours.
-@group(0) @binding(0) var<storage, read> count: u32;
-@group(0) @binding(1) var<storage, read> x: array<u32>;
-@group(0) @binding(2) var<storage, read_write> y: array<u32>;
-@group(0) @binding(3) var<storage, read_write> sums: array<u32>;
+struct Params { count: u32, blocks: u32 }
+
+@group(0) @binding(0) var<uniform> params: Params;
+@group(0) @binding(1) var<storage, read_write> x: array<u32>; // the sums replace the numbers
+@group(0) @binding(2) var<storage, read_write> sums: array<u32>;
 
 var<workgroup> shelf: array<u32, 256>;
 
@@ -27,19 +28,19 @@ fn scan_blocks(@builtin(local_invocation_index) t: u32, @builtin(workgroup_id) g
     var v = array<u32, 4>();
     var own = 0u;
     for (var i = 0u; i < 4u; i++) {
-        if (at + i < count) { own += x[at + i]; }
+        if (at + i < params.count) { own += x[at + i]; }
         v[i] = own;
     }
     let base = before(t, own);
     for (var i = 0u; i < 4u; i++) {
-        if (at + i < count) { y[at + i] = base + v[i]; }
+        if (at + i < params.count) { x[at + i] = base + v[i]; }
     }
     if (t == 255u) { sums[group.x] = base + own; }
 }
 
 @compute @workgroup_size(256)
 fn scan_sums(@builtin(local_invocation_index) t: u32) {
-    let n = arrayLength(&sums);
+    let n = params.blocks;
     var v = array<u32, 4>();
     var own = 0u;
     for (var i = 0u; i < 4u; i++) {
@@ -58,6 +59,6 @@ fn add_sums(@builtin(local_invocation_index) t: u32, @builtin(workgroup_id) grou
     let base = sums[group.x - 1u];
     let at = group.x * 1024u + t * 4u;
     for (var i = 0u; i < 4u; i++) {
-        if (at + i < count) { y[at + i] += base; }
+        if (at + i < params.count) { x[at + i] += base; }
     }
 }

@@ -8,7 +8,7 @@ import (
 // closeProducts is the Close of matmul.f32. In any order and rounding mode, a sum of k products is within
 // k × 2^-23 × Σ|ab| of the true one, to first order. The lengths of the row and the column bound Σ|ab|.
 func closeProducts(input, got, want []byte) bool {
-	in, err := DecodeMatMul(input)
+	in, err := DeviceLimits.DecodeMatMul(input)
 	if err != nil || len(got) != len(want) || len(want) != 4*in.M*in.N {
 		return false
 	}
@@ -33,7 +33,7 @@ func closeProducts(input, got, want []byte) bool {
 // closeMatches is the Close of cosine.topk. Each score must be near the reference's for that vector and for that rank, so
 // only near ties change places. It allows half of CosineTolerance, so that any two outputs that pass agree within the whole.
 func closeMatches(input, got, want []byte) bool {
-	in, err := DecodeCosineTopK(input)
+	in, err := DeviceLimits.DecodeCosineTopK(input)
 	if err != nil || len(got) != len(want) || len(want) != 8*in.K {
 		return false
 	}

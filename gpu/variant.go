@@ -1,46 +1,72 @@
 package gpu
 
 import (
+	_ "embed"
 	"slices"
+	"strconv"
 	"strings"
 )
 
-// Variant is one way to compute a kernel on a WebGPU device. All variants of a kernel are meant to give the same bits.
+// Variant is one way to compute a kernel on a WebGPU device: a form, and for floating point also a guard. All variants of a
+// kernel are meant to give the same bits.
 type Variant struct {
-	Name string
-	// Lower is like Kernel.Lower.
-	Lower func(input []byte) (*Program, error)
+	Name   string // the form, followed by the guard
+	Form   string
+	Source string // WGSL
+	// Tile is how much of each of the input's dimensions a workgroup takes at a time, in the order of the header. It is 0 for
+	// other fields. The self-test tries inputs on both sides of these edges.
+	Tile [3]uint32
+	// Lower translates an input into a program. The input must have passed Kernel.Check.
+	Lower func(Input) *Program
 }
 
-// Variant names. Every kernel has Direct, and only floating-point kernels have guarded variants.
-//
-// WGSL lets a compiler fuse a multiplication with an addition, and regroup sums. A guarded shader prevents both: it
-// passes the bits of every product and every sum through an XOR with params.zero, whose value no compiler can know.
+// Forms. Every kernel has Direct. The others are for hardware: a software renderer is slow at barriers and workgroup memory.
 const (
-	Direct        = "direct" // reads its operands straight from the buffers, which suits a software renderer
-	DirectGuarded = Direct + guardedSuffix
-	Tiled         = "tiled" // many workgroups, which copy tiles to workgroup memory with adjacent reads
-	TiledGuarded  = Tiled + guardedSuffix
+	Direct = "direct" // reads its operands straight from the buffers
+	Tiled  = "tiled"  // many workgroups, which copy tiles to workgroup memory with adjacent reads
+	Wide   = "wide"   // Tiled with larger tiles, which read less for each product, but need a large job to fill a GPU
+	Thin   = "thin"   // for a product with few rows, whose time is that of reading the right factor
 )
 
-const guardedSuffix = "-guarded"
+// Guards, which end the name of a floating-point variant.
+//
+// WGSL lets a compiler fuse a multiplication with an addition, and regroup sums. A guard prevents that with params.zero, whose
+// value no compiler can know.
+const (
+	// FMA computes a product as fma(x, y, zero), which rounds it, so a multiply-add takes two instructions. Nothing but habit
+	// keeps a compiler from regrouping that sum.
+	FMA = "-fma"
+	// Guarded passes the bits of every product and every sum through an XOR. It takes four instructions, and is the last resort.
+	Guarded = "-guarded"
+)
+
+// guard is the WGSL that defines guard, guard4, add_product and add_products for a floating-point shader.
+type guard struct{ suffix, source string }
+
+var (
+	//go:embed guard.wgsl
+	hidingSource string
+	//go:embed guard_fma.wgsl
+	fmaSource string
+	//go:embed guard_xor.wgsl
+	xorSource string
+)
+
+// guards is ordered by cost. In the first, zero is a constant, so that the compiler removes the XORs.
+var guards = []guard{
+	{"", strings.ReplaceAll(hidingSource+xorSource, "params.zero", "0u")},
+	{FMA, hidingSource + fmaSource},
+	{Guarded, hidingSource + xorSource},
+}
 
 // VariantNames returns the names of all variants.
-func VariantNames() []string { return []string{Direct, DirectGuarded, Tiled, TiledGuarded} }
-
-// VariantsFor returns a kernel's variants in the order in which an adapter should try them, the fastest first. An
-// unguarded variant precedes its guarded form, which takes about twice the instructions.
-func (k Kernel) VariantsFor(software bool) (list []Variant) {
-	order := []string{Tiled, TiledGuarded, Direct, DirectGuarded}
-	if software {
-		order = []string{Direct, DirectGuarded, Tiled, TiledGuarded}
-	}
-	for _, name := range order {
-		if v, ok := k.Variant(name); ok {
-			list = append(list, v)
+func VariantNames() (names []string) {
+	for _, form := range []string{Direct, Tiled, Wide, Thin} {
+		for _, g := range guards {
+			names = append(names, form+g.suffix)
 		}
 	}
-	return list
+	return names
 }
 
 // Variant returns the kernel's variant of the given name.
@@ -52,30 +78,54 @@ func (k Kernel) Variant(name string) (Variant, bool) {
 	return k.Variants[i], true
 }
 
-// NearestVariant returns the variant that stands for a name in this kernel: the one of that name, or else its unguarded
-// form, or else Direct.
+// NearestVariant returns the variant that stands for a name in this kernel. A form for hardware that the kernel lacks becomes
+// Tiled, or else Direct. An integer kernel ignores the guard.
 func (k Kernel) NearestVariant(name string) Variant {
-	if v, ok := k.Variant(name); ok {
-		return v
+	form, _, _ := strings.Cut(name, "-")
+	suffix := strings.TrimPrefix(name, form)
+	if !k.Floats {
+		suffix = ""
 	}
-	if v, ok := k.Variant(strings.TrimSuffix(name, guardedSuffix)); ok {
-		return v
+	for _, f := range []string{form, Tiled} {
+		if v, ok := k.Variant(f + suffix); ok {
+			return v
+		}
 	}
 	return k.Variants[0]
 }
 
-// floatVariants returns the four variants of a floating-point kernel, given the lowerings of its two guarded shaders.
-func floatVariants(direct, tiled func([]byte) (*Program, error)) []Variant {
-	return []Variant{{Direct, withoutGuards(direct)}, {DirectGuarded, direct}, {Tiled, withoutGuards(tiled)}, {TiledGuarded, tiled}}
+// form returns the variant of a form without a guard.
+func form(name string, tile [3]uint32, source string, lower func(Input) *Program) Variant {
+	return Variant{name, name, source, tile, func(in Input) *Program {
+		p := lower(in)
+		p.Source = source
+		return p
+	}}
 }
 
-// withoutGuards wraps a Lower so that its shader's zero is a constant, and the compiler removes the guards.
-func withoutGuards(lower func([]byte) (*Program, error)) func([]byte) (*Program, error) {
-	return func(input []byte) (*Program, error) {
-		p, err := lower(input)
-		if err == nil {
-			p.Source = strings.ReplaceAll(p.Source, "params.zero", "0u")
-		}
-		return p, err
+// floatForm returns a floating-point form with each guard, the cheapest first.
+func floatForm(name string, tile [3]uint32, source string, lower func(Input) *Program) (list []Variant) {
+	for _, g := range guards {
+		v := form(name, tile, source+g.source, lower)
+		v.Name += g.suffix
+		list = append(list, v)
 	}
+	return list
+}
+
+// unroll repeats each line of a shader that contains a marker such as $i, with the numbers from 0 to count-1 in its place. It
+// puts count itself for the marker in capitals. The library's compiler has no override constants, and values stay in
+// registers only if no loop indexes them.
+func unroll(source, marker string, count int) string {
+	var b strings.Builder
+	for line := range strings.Lines(strings.ReplaceAll(source, strings.ToUpper(marker), strconv.Itoa(count))) {
+		if !strings.Contains(line, marker) {
+			b.WriteString(line)
+			continue
+		}
+		for i := range count {
+			b.WriteString(strings.ReplaceAll(line, marker, strconv.Itoa(i)))
+		}
+	}
+	return b.String()
 }

@@ -3,7 +3,6 @@ package gpu
 import (
 	"bytes"
 	"math/rand/v2"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -11,48 +10,72 @@ import (
 
 func TestVariants(t *testing.T) {
 	for _, k := range All() {
-		input := k.Random(rand.New(rand.NewPCG(1, 1)), 100)
-		released, _ := k.Lower(input)
-		direct, _ := k.Variants[0].Lower(input)
-		if k.Variants[0].Name != Direct || !reflect.DeepEqual(released, direct) {
-			t.Errorf("%s: the first variant is not that of Lower", k.Name)
-		}
-		if len(k.VariantsFor(true)) != len(k.Variants) || len(k.VariantsFor(false)) != len(k.Variants) {
-			t.Errorf("%s: an adapter would never try some variant", k.Name)
+		if k.Variants[0].Name != Direct {
+			t.Errorf("%s: the first variant is %s", k.Name, k.Variants[0].Name)
 		}
 		for _, v := range k.Variants {
-			p, err := v.Lower(input)
-			if err != nil || p.Size != direct.Size || !slices.Contains(VariantNames(), v.Name) {
-				t.Fatalf("%s, %s: error %v", k.Name, v.Name, err)
+			if !slices.Contains(VariantNames(), v.Name) || k.NearestVariant(v.Name).Name != v.Name {
+				t.Errorf("%s: no flag can force %s", k.Name, v.Name)
 			}
-			if strings.Contains(p.UniformSource, "params.zero") != strings.HasSuffix(v.Name, guardedSuffix) {
-				t.Errorf("%s, %s: the name and the shader disagree about guards", k.Name, v.Name)
+			if strings.Contains(v.Source, "params.zero") != (v.Name != v.Form) || strings.Contains(v.Source, "$") {
+				t.Errorf("%s, %s: the name and the shader disagree about guards, or a marker is left", k.Name, v.Name)
 			}
-			_, want := k.Work(input[:3])
-			if _, err := v.Lower(input[:3]); err == nil || err.Error() != want.Error() {
-				t.Errorf("%s, %s: want the error %q, got %v", k.Name, v.Name, want, err)
+		}
+	}
+	for kernel, want := range map[string]string{MatMul: "wide-fma", CosineTopK: "tiled-fma", BFS: "direct"} {
+		k, _ := Find(kernel)
+		if got := k.NearestVariant("wide-fma").Name; got != want {
+			t.Errorf("%s: want %s, got %s", kernel, want, got)
+		}
+	}
+}
+
+// A device packs into memory that holds an earlier job.
+func TestPackWritesEveryByte(t *testing.T) {
+	for _, k := range All() {
+		for _, size := range []int{1, 77, 5000} {
+			in, _ := k.Parse(k.Random(rand.New(rand.NewPCG(1, 1)), size))
+			for _, v := range k.Variants {
+				for i, b := range v.Lower(in).Buffers {
+					if b.Pack == nil {
+						continue
+					}
+					clean, used := make([]byte, b.Size), bytes.Repeat([]byte{0xee}, b.Size)
+					b.Pack(clean)
+					b.Pack(used)
+					if !bytes.Equal(clean, used) {
+						t.Errorf("%s, %s, size %d: buffer %d keeps old bytes", k.Name, v.Name, size, i)
+					}
+				}
 			}
 		}
 	}
 }
 
-func TestLargestProductIsOneWideDispatchOnHardware(t *testing.T) {
-	inputs := map[string][]byte{
-		MatMul:     EncodeMatMul(maxSide, maxSide, maxSide, func() float32 { return 1 }),
-		MatMulInt8: join(u32(maxSide, maxSide, maxSide), bytes.Repeat([]byte{1}, 2*maxSide*maxSide)),
-	}
-	for name, input := range inputs {
-		k, _ := Find(name)
-		for _, v := range []Variant{k.VariantsFor(false)[0], k.NearestVariant(TiledGuarded)} {
-			p, err := v.Lower(input)
-			if err != nil {
-				t.Fatal(err)
-			}
-			d := p.Passes[0]
-			invocations := 16 * 16 * d.Groups[0] * d.Groups[1] * d.Groups[2]
-			if len(p.Passes) != 1 || invocations < 16384 || !strings.Contains(p.Source, "@workgroup_size(16, 16)\nfn "+d.Entry+"(") {
-				t.Errorf("%s, %s: %d dispatches, the first of %v workgroups", name, v.Name, len(p.Passes), d.Groups)
-			}
+// Only the header is read, so a shape beyond the limits costs nothing.
+func TestLimitsOfADevice(t *testing.T) {
+	for _, c := range []struct {
+		kernel string
+		header [3]uint32
+		want   string // empty if it is valid
+	}{
+		{MatMul, [3]uint32{MaxSide, 2048, 2048}, ""},
+		{MatMul, [3]uint32{1, MaxSide + 1, 1}, "k is 16385; it must be 1 to 16384"},
+		{MatMul, [3]uint32{MaxSide, 2049, 1}, "A would take 134479872 bytes; at most 134217728 (128 MiB)"},
+		{MatMul, [3]uint32{1, 2049, MaxSide}, "B would take"},
+		{MatMul, [3]uint32{MaxSide, 1, 2049}, "the product would take"},
+		{MatMul, [3]uint32{1<<32 - 1, 1<<32 - 1, 1<<32 - 1}, "m is 4294967295"},
+		{MatMulInt8, [3]uint32{1, MaxSide, 8192}, ""},
+		{MatMulInt8, [3]uint32{1, MaxSide, 8193}, "B would take"},
+		{CosineTopK, [3]uint32{1 << 16, 512, 1}, ""},
+		{CosineTopK, [3]uint32{1 << 16, 513, 1}, "the vectors would take"},
+	} {
+		if err := CheckHeader(c.kernel, c.header); (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s of %v: want %q, got %v", c.kernel, c.header, c.want, err)
+		}
+		large, _ := FindLarge(c.kernel)
+		if _, err := large.Parse(u32(c.header[:]...)); err == nil || c.kernel != CosineTopK && !strings.Contains(err.Error(), c.want) {
+			t.Errorf("%s of %v, parsed: want %q, got %v", c.kernel, c.header, c.want, err)
 		}
 	}
 }

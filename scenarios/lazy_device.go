@@ -7,12 +7,12 @@ import (
 )
 
 // openDevice opens the compute device of a run. Only auto waits for the first job, since it cannot fail: a user who asks for
-// webgpu must learn before the run that there is none.
+// webgpu or for an adapter must learn before the run that there is none.
 func openDevice(kind string, options device.Options) (device.Device, error) {
 	if err := device.CheckVariant(options.Variant); err != nil {
 		return nil, err
 	}
-	if kind == device.Auto {
+	if kind == device.Auto && options.Adapter == "" {
 		return &lazyDevice{options: options}, nil
 	}
 	return device.Open(kind, options)

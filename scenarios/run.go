@@ -63,7 +63,7 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if kind == "" {
 		kind = "cpu"
 	}
-	dev, err := openDevice(kind, device.Options{Say: set.Say, Variant: set.Variant})
+	dev, err := openDevice(kind, device.Options{Say: set.Say, Variant: set.Variant, Adapter: set.Adapter})
 	if err != nil {
 		return nil, fmt.Errorf("--device %s: %w", kind, err)
 	}

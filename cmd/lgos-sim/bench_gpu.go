@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,6 +21,7 @@ import (
 type gpuFlags struct {
 	bench.GPUOptions
 	profile string
+	shapes  []string
 	variant variantFlag
 	warn    func(string)
 }
@@ -30,22 +32,28 @@ func newBenchGPU() *cobra.Command {
 		benchFormat{"csv", func(t benchTable) ([]byte, error) { return t.(bench.GPUTable).CSV() }})
 	f.warn = func(text string) { newPrinter(cmd.ErrOrStderr()).row("warning ", text) }
 	cmd.Example = "  lgos-sim bench gpu --kernel matmul.f32 --size 512,32768,2097152 --browser --plot gpu.html\n" +
+		"  lgos-sim bench gpu --kernel matmul.f32 --shape 32x768x3072,1x4096x4096 --device webgpu,cpu\n" +
 		"  lgos-sim bench gpu --kernel text.embed --size 256\n" +
 		"  lgos-sim bench gpu --device webgpu --save-profile my-gpu.yaml\n" +
 		"  lgos-sim run bisection --set device=my-gpu.yaml"
 	cmd.Long = cmd.Short + ".\nWithout --device it times all that are available, the reference, gonum and ONNX Runtime.\n" +
 		"For WebGPU it also gives the phases, the device's peaks, and the size from which it beats the CPU.\n" +
+		"A job with an operand is also timed with that operand kept on the GPU. A wrong result exits 1.\n" +
 		"Pretrained models that are downloaded are timed on one core, on all, and on a GPU (onnx-webgpu).\n" +
 		"A profile is that of the first --device, or else of the browser."
 	cmd.PreRun = func(cmd *cobra.Command, _ []string) {
 		runsShaders := len(f.Devices) == 0 || f.Browser || slices.Contains(f.Devices, device.WebGPU) || slices.Contains(f.Devices, bench.Browser)
-		warnOfIgnored(cmd, noEffect{!runsShaders, "variant", "on these devices, which run no shaders"})
+		warnOfIgnored(cmd,
+			noEffect{!runsShaders, "variant", "on these devices, which run no shaders"},
+			noEffect{len(f.Devices) > 0 && !slices.Contains(f.Devices, device.WebGPU), "adapter", "without the device webgpu"})
 	}
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.Kernels, "kernel", nil, "time only these kernels or models, as in matmul.f32,text.embed")
 	flags.StringSliceVar(&f.Devices, "device", nil, "time only these: "+strings.Join(bench.GPUDevices(), ", "))
 	flags.IntSliceVar(&f.Sizes, "size", nil, "numbers in an input, or else its messages, texts or new tokens")
+	flags.StringSliceVar(&f.shapes, "shape", nil, "matrix products of these sides, as in 32x768x3072")
 	f.variant.add(cmd)
+	addAdapterFlag(cmd, &f.Adapter)
 	flags.BoolVar(&f.Browser, "browser", false, "also time the shaders in headless Chromium")
 	flags.StringVar(&f.profile, "save-profile", "", "save the times in `FILE`, for the key device of a scenario")
 	return cmd
@@ -69,8 +77,18 @@ func (f *gpuFlags) check() error {
 	case len(f.Devices) == 0 && !f.Browser:
 		return errors.New("--save-profile needs the device to describe: give --device webgpu, --device cpu or --browser")
 	}
-	if len(f.Sizes) > maxSizes {
-		return fmt.Errorf("--size: give at most %d sizes", maxSizes)
+	if len(f.Sizes)+len(f.shapes) > maxSizes {
+		return fmt.Errorf("--size and --shape: give at most %d sizes", maxSizes)
+	}
+	for _, text := range f.shapes {
+		shape, err := bench.ParseGPUShape(text)
+		if err != nil {
+			return fmt.Errorf("--shape: %w", err)
+		}
+		f.Shapes = append(f.Shapes, shape)
+	}
+	if err := f.CheckShapes(); err != nil {
+		return err
 	}
 	return eachWithin("--size", f.Sizes, 1, bench.MaxGPUSize)
 }
@@ -82,13 +100,15 @@ func (f *gpuFlags) measure(ctx context.Context, say func(string)) (benchTable, e
 	o := f.GPUOptions
 	o.Context = ctx
 	o.Variant = string(f.variant)
-	o.Progress = func(r bench.GPURow) { say(fmt.Sprintf("%s of %d on %s", r.Kernel, r.Size, r.Device)) }
+	o.Progress = func(r bench.GPURow) {
+		say(fmt.Sprintf("%s of %s on %s", r.Kernel, cmp.Or(r.Dims, fmt.Sprint(r.Size)), r.Device))
+	}
 	if f.profile != "" {
 		if len(o.Devices) == 0 {
 			o.Devices = []string{bench.Browser}
 		}
 		o.Devices = append(slices.Clone(o.Devices), device.CPU) // it runs the jobs that the device may not
-		if len(o.Sizes) == 0 {
+		if len(o.Sizes)+len(o.Shapes) == 0 {
 			o.Sizes = bench.ProfileSizes()
 		}
 	}

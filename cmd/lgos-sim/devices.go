@@ -19,7 +19,9 @@ func newDevices() *cobra.Command {
 		Use:   "devices",
 		Short: "Test the compute devices, and show how to install missing ones",
 		Long: `Test the devices that can run compute jobs: the CPU, a GPU through WebGPU, and ONNX Runtime. A
-device is usable if it reproduces the reference results bit for bit. Only the CPU is required.`,
+device is usable if it reproduces the reference results bit for bit. Only the CPU is required.
+WebGPU has a numbered line for each adapter. The first is the default, and --adapter of run and
+of bench gpu chooses another.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			newPrinter(cmd.OutOrStdout()).devices(device.List(device.Options{Variant: string(variant)}))
@@ -30,11 +32,16 @@ device is usable if it reproduces the reference results bit for bit. Only the CP
 	return cmd
 }
 
+// addAdapterFlag adds the flag --adapter, which chooses among the GPUs.
+func addAdapterFlag(cmd *cobra.Command, name *string) {
+	cmd.Flags().StringVar(name, "adapter", "", "use the GPU with this `NUMBER` in lgos-sim devices, or with this in its name")
+}
+
 // variantFlag is the flag --variant, which forces a shader variant.
 type variantFlag string
 
 func (v *variantFlag) add(cmd *cobra.Command) {
-	cmd.Flags().Var(v, "variant", "force a shader variant: "+strings.Join(gpu.VariantNames(), ", "))
+	cmd.Flags().Var(v, "variant", "force a shader: direct, tiled, wide or thin, alone or with -fma or -guarded")
 	names := cobra.FixedCompletions(gpu.VariantNames(), cobra.ShellCompDirectiveNoFileComp)
 	_ = cmd.RegisterFlagCompletionFunc("variant", names) // it fails only if the flag is missing or has one already
 }
@@ -58,6 +65,7 @@ func (p *printer) deviceWarning(r *results.Record) {
 
 func (p *printer) devices(list []device.Info) {
 	var hints []string
+	adapters := 0
 	for _, i := range list {
 		state := "usable"
 		if !i.Usable {
@@ -65,6 +73,10 @@ func (p *printer) devices(list []device.Info) {
 			hints = append(hints, installHint(i, runtime.GOOS, runtime.GOARCH))
 		}
 		text := i.Adapter
+		if i.Kind == device.WebGPU && i.Adapter != device.NoAdapter {
+			adapters++
+			text = fmt.Sprintf("%d: %s", adapters, text)
+		}
 		for _, s := range []string{i.Backend, i.Driver, i.SelfTest} {
 			if s != "" {
 				text += " · " + s
@@ -111,7 +123,7 @@ func installHint(i device.Info, goos, goarch string) string {
 	switch {
 	case i.SelfTest == device.ErrNotBuilt.Error():
 		return "To use WebGPU and ONNX Runtime, install a C compiler and build lgos-sim with CGO_ENABLED=1, without the tag nogpu."
-	case i.Kind == device.WebGPU && goos == "linux":
+	case i.Kind == device.WebGPU && goos == "linux" && i.Backend == "": // an adapter that fails its self-test has a driver
 		return "WebGPU needs a Vulkan driver. Mesa's works without a GPU. On Debian or Ubuntu, as root:\n" +
 			"  apt-get update && apt-get install -y libvulkan1 mesa-vulkan-drivers"
 	case i.Kind == device.ONNX && packaged:

@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -25,6 +26,9 @@ work:
 `
 
 func TestCommandsOnAGPUThatRoundsDifferently(t *testing.T) {
+	if os.Getenv("GPU") == "off" {
+		t.Skip("switched off by GPU=off")
+	}
 	self, err := os.ReadFile(os.Args[0])
 	if err != nil {
 		t.Fatal(err)
@@ -59,14 +63,22 @@ func TestCommandsOnAGPUThatRoundsDifferently(t *testing.T) {
 	if profile := contentOf(t, "card.yaml"); !strings.Contains(profile, saved) || !strings.Contains(profile, "device: cpu, fallback: true") {
 		t.Errorf("the profile does not say that its time is the CPU's:\n%s", profile)
 	}
-	if table := contentOf(t, "t.csv"); strings.Count(table, "\nmatmul.f32,200,") != 2 {
-		t.Errorf("want a line for each device:\n%s", table)
+	if table := contentOf(t, "t.csv"); strings.Count(table, "\nmatmul.f32,200,") != 3 {
+		t.Errorf("want a line for each device, and one for the kept operand:\n%s", table)
+	}
+
+	wrong := exec.CommandContext(t.Context(), "./lgos-sim", strings.Fields("bench gpu --kernel matmul.f32 --shape 2x3x4 --device webgpu --json=wrong.json")...)
+	wrong.Env = append(os.Environ(), standInEnvVar+"="+isWrongAfterSelfTest)
+	out, _ := wrong.CombinedOutput()
+	named := strings.Contains(strings.Join(strings.Fields(string(out)), " "), "differs from the reference: matmul.f32 of 2x3x4 on webgpu,")
+	if wrong.ProcessState.ExitCode() != exitFail || !named || !strings.Contains(contentOf(t, "wrong.json"), `"equal": false`) {
+		t.Errorf("want exit code 1 and the table, got %d:\n%s", wrong.ProcessState.ExitCode(), out)
 	}
 
 	const run = "run products.yaml --device webgpu --out "
 	text := expect(roundsUnlessGuarded, run+"guarded", "card.yaml has the CPU's times for jobs of matmul.f32")
 	exact := record("guarded")
-	if strings.Contains(text, "and cpu") || exact.Device.Fallback != "" || !strings.Contains(exact.Device.Test, "matmul.f32 tiled-guarded") {
+	if strings.Contains(text, "and cpu") || exact.Device.Fallback != "" || !regexp.MustCompile(`matmul.f32 \w+-fma`).MatchString(exact.Device.Test) {
 		t.Errorf("want the guarded variant and no fallback, got %+v:\n%s", exact.Device, text)
 	}
 
@@ -87,5 +99,23 @@ func TestCommandsOnAGPUThatRoundsDifferently(t *testing.T) {
 	}
 	if text := expect(alwaysRounds, "run products.yaml --seeds 1..2 --out several"); strings.Count(text, excluded) != 1 {
 		t.Errorf("want one warning for two runs:\n%s", text)
+	}
+}
+
+func TestBadShapesAreRefused(t *testing.T) {
+	cases := map[string]string{
+		"bench gpu --shape 32x768":                                  `"32x768" is no shape: give the three sides`,
+		"bench gpu --shape 1x-2x3":                                  "is no shape",
+		"bench gpu --shape 1x16385x1":                               "--shape 1x16385x1: matmul.f32: k is 16385; it must be 1 to 16384",
+		"bench gpu --shape 16384x16384x16384":                       "at most 134217728 (128 MiB)",
+		"bench gpu --shape 2x2x2 --kernel bfs.u32":                  "bfs.u32 takes --size",
+		"bench gpu --shape 2x2x3 --kernel cosine.topk --device cpu": "k is 3; it must be 1 to 2",
+	}
+	for line, want := range cases {
+		cmd := exec.CommandContext(t.Context(), os.Args[0], strings.Fields(line)...)
+		out, _ := cmd.CombinedOutput()
+		if cmd.ProcessState.ExitCode() != 3 || !strings.Contains(strings.Join(strings.Fields(string(out)), " "), want) {
+			t.Errorf("%s: want exit code 3 and %q, got %d:\n%s", line, want, cmd.ProcessState.ExitCode(), out)
+		}
 	}
 }

@@ -44,6 +44,7 @@ type runFlags struct {
 	noExcuse          noExcuseFlag
 	enforce           enforceFlag
 	variant           variantFlag
+	adapter           string
 
 	seedGiven bool // --seed or --seeds replaces the seeds that scenarios name
 }
@@ -81,6 +82,7 @@ of the second are called NAME_2.`,
 	fs.StringVar(&f.junit, "junit", "", "write JUnit XML to `FILE`")
 	fs.StringVar(&f.device, "device", "auto", "device for compute jobs: cpu, webgpu or auto")
 	f.variant.add(cmd)
+	addAdapterFlag(cmd, &f.adapter)
 	fs.DurationVar(&f.maxWall, "max-wall", 0, "stop a run as unknown after this much real time")
 	fs.Uint64Var(&f.maxEvents, "max-events", 0, "stop a run as unknown after this many events")
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if the heap exceeds `SIZE`, such as 2GB")
@@ -240,6 +242,7 @@ func (f *runFlags) settings() (scenarios.Settings, error) {
 	set := scenarios.Settings{Workers: f.workers, Luck: f.luck, Nodes: f.nodes, Device: f.device, Poison: f.poison, Limits: scenarios.Limits{MaxWall: f.maxWall, MaxEvents: f.maxEvents}}
 	f.against.apply(&set)
 	set.Variant = string(f.variant)
+	set.Adapter = f.adapter
 	var err error
 	if set.Set, err = parseSet(f.set); err != nil {
 		return set, err

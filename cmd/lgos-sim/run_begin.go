@@ -50,6 +50,7 @@ func (f *runFlags) prepare(cmd *cobra.Command, args []string) (*workOrder, error
 		noEffect{len(jobs) == 1 && f.jobs > 1, "jobs", "on a single run; --threads splits one over several cores"},
 		noEffect{f.luck == 0, "luck", "with the value 0, which stands for the network seed that --seed gives"},
 		noEffect{f.device == "cpu", "variant", "with --device cpu, which runs no shaders"},
+		noEffect{f.device == "cpu", "adapter", "with --device cpu"},
 		noEffect{f.maxWall < 0, "max-wall", "with a negative time"},
 	)
 	if f.jobs < 0 {

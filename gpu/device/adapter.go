@@ -3,136 +3,135 @@ package device
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/gpu/device/internal/vector"
+	"github.com/lifegraph-os/lgos-sim/internal/run/submission"
 )
 
 // Adapter is a WebGPU adapter, native or in a browser, that has not been self-tested. NewGPU makes a Device of it.
 type Adapter interface {
-	// Info describes the adapter. Software decides the order in which a kernel's variants are tried.
+	// Info describes the adapter. Software decides which variants are tried.
 	Info() Info
-	// Run runs the program that job.Lower returns. The phases may be zero unless the job is timed.
+	// Run validates and runs a job. The phases may be zero unless the job is timed.
 	Run(job Job) (output []byte, phases Phases, err error)
 	// Close releases the adapter.
 	Close() error
 }
+
+// Phases says where the time of a job goes.
+type Phases = submission.Phases
 
 // Job is what an Adapter runs.
 type Job struct {
 	Kernel  string // or one of the probes of GPU.Peaks
 	Variant string // empty means gpu.Direct
 	Input   []byte
-	Timed   bool // measure the phases, even if that makes the job slower
+	Operand *Operand // if it is set, Input ends where the operand would begin
+	Timed   bool     // measure the phases, even if that makes the job slower
 }
 
-// Lower returns the job's program.
-func (j Job) Lower() (*gpu.Program, error) {
-	if p, ok := findProbe(j.Kernel); ok {
-		return p.lower(j.Input)
+// Operand is the last array of many inputs of a kernel, such as the weights of a matrix product. A GPU uploads it with the first
+// job that has it, and then keeps it, within submission.MaxKept for all operands. It uploads it again if it had to drop it.
+type Operand struct {
+	id     submission.OperandID
+	kernel string
+	data   []byte
+}
+
+var lastOperand atomic.Uint64
+
+// NewOperand validates an operand of a kernel. It shares the memory of data, which must not change afterwards.
+func NewOperand(kernel string, data []byte) (*Operand, error) {
+	k, ok := gpu.FindLarge(kernel)
+	switch {
+	case !ok:
+		return nil, unknownKernel(kernel)
+	case k.ParseWith == nil:
+		return nil, &gpu.InputError{Kernel: kernel, What: "it has no operand"}
+	case len(data) == 0 || len(data) > gpu.MaxBuffer:
+		return nil, &gpu.InputError{Kernel: kernel, What: fmt.Sprintf("the operand has %d bytes; it must have 1 to %d", len(data), gpu.MaxBuffer)}
 	}
-	k, ok := gpu.Find(j.Kernel)
+	if err := validator.check(kernel, gpu.Input{Operand: data}); err != nil {
+		return nil, err
+	}
+	return &Operand{submission.OperandID(lastOperand.Add(1)), kernel, data}, nil
+}
+
+// validator checks the inputs of adapters.
+var validator = cpu{ops: vector.Best()}
+
+// lower validates a job, and returns it as a program.
+func (j Job) lower() (submission.Job, error) {
+	if p, ok := findProbe(j.Kernel); ok {
+		program, err := p.lower(j.Input)
+		return submission.Job{Program: program, Timed: j.Timed}, err
+	}
+	k, ok := gpu.FindLarge(j.Kernel)
 	if !ok {
-		return nil, unknownKernel(j.Kernel)
+		return submission.Job{}, unknownKernel(j.Kernel)
 	}
 	v, ok := k.Variant(cmp.Or(j.Variant, gpu.Direct))
 	if !ok {
-		return nil, fmt.Errorf("%s has no variant %q", j.Kernel, j.Variant)
+		return submission.Job{}, fmt.Errorf("%s has no variant %q", j.Kernel, j.Variant)
 	}
-	return v.Lower(j.Input)
-}
-
-// Phases divides the time that an adapter spends on a job. Validating, lowering and encoding it belong to no phase.
-type Phases struct {
-	Upload   time.Duration // creating and filling the buffers
-	Compute  time.Duration // the compute pass
-	Readback time.Duration // copying the result to the host
-
-	// Timestamps is set if Compute is from the adapter's timestamp queries. Otherwise it is the wait for the pass, which
-	// includes the latency of a submission.
-	Timestamps bool
-}
-
-// CheckVariant returns an error unless name is valid for Options.Variant.
-func CheckVariant(name string) error {
-	if name != "" && !slices.Contains(gpu.VariantNames(), name) {
-		return fmt.Errorf("there is no shader variant %q; there are %s", name, strings.Join(gpu.VariantNames(), ", "))
-	}
-	return nil
-}
-
-// GPU is the Device of an Adapter. It runs each kernel in the first variant that passed the self-test.
-type GPU struct {
-	tested  *testedDevice
-	shaders *shaders
-}
-
-// NewGPU self-tests an adapter. Of the options it uses Tolerant and Variant. After an error the adapter is closed.
-func NewGPU(a Adapter, opts Options) (*GPU, error) {
-	if err := CheckVariant(opts.Variant); err != nil {
-		a.Close()
-		return nil, err
-	}
-	s := &shaders{Adapter: a, forced: opts.Variant, chosen: map[string]string{}}
-	d, err := restricted(s, selfTest(s, opts.Tolerant))
+	in, err := j.validate(k)
 	if err != nil {
-		return nil, err
+		return submission.Job{}, err
 	}
-	return &GPU{d.(*testedDevice), s}, nil
-}
-
-// Info implements Device.
-func (g *GPU) Info() Info { return g.tested.Info() }
-
-// Has implements Device.
-func (g *GPU) Has(kernel string) bool { return g.tested.Has(kernel) }
-
-// Do implements Device.
-func (g *GPU) Do(kernel string, input []byte) ([]byte, error) { return g.tested.Do(kernel, input) }
-
-// Close implements Device.
-func (g *GPU) Close() error { return g.tested.Close() }
-
-// Variant returns the name of the variant in which the GPU runs a kernel, or "" if it may not run it.
-func (g *GPU) Variant(kernel string) string {
-	if !g.Has(kernel) {
-		return ""
+	lowered := submission.Job{Program: v.Lower(in), Work: in.Work, Timed: j.Timed}
+	if j.Operand != nil {
+		lowered.Operand = j.Operand.id
 	}
-	return g.shaders.chosen[kernel]
+	return lowered, nil
 }
 
-// Time is like Do, but also measures the job's phases. It waits between them, so the whole may take longer.
-func (g *GPU) Time(kernel string, input []byte) ([]byte, Phases, error) {
-	if !g.Has(kernel) {
-		return nil, Phases{}, g.tested.refusal(kernel)
+func (j Job) validate(k gpu.Kernel) (gpu.Input, error) {
+	if j.Operand == nil {
+		in, err := k.Parse(j.Input)
+		if err != nil {
+			return in, err
+		}
+		return in, validator.check(k.Name, in)
 	}
-	return g.shaders.Run(Job{Kernel: kernel, Variant: g.Variant(kernel), Input: input, Timed: true})
-}
-
-// shaders is an adapter as a Device. Only the self-test changes its choice of variants.
-type shaders struct {
-	Adapter
-	forced string            // Options.Variant
-	chosen map[string]string // the variant of each kernel
-}
-
-// Has returns true for every known kernel. The self-test then excludes those that the adapter gets wrong.
-func (s *shaders) Has(kernel string) bool {
-	_, ok := gpu.Find(kernel)
-	return ok
-}
-
-func (s *shaders) Do(kernel string, input []byte) ([]byte, error) {
-	output, _, err := s.Run(Job{Kernel: kernel, Variant: s.chosen[kernel], Input: input})
-	return output, err
-}
-
-// candidates returns the variants to try for a kernel, in order.
-func (s *shaders) candidates(k gpu.Kernel) []gpu.Variant {
-	if s.forced != "" {
-		return []gpu.Variant{k.NearestVariant(s.forced)}
+	if j.Operand.kernel != k.Name {
+		return gpu.Input{}, &gpu.InputError{Kernel: k.Name, What: "the operand is one of " + j.Operand.kernel}
 	}
-	return k.VariantsFor(s.Info().Software)
+	in, err := k.ParseWith(j.Input, j.Operand.data)
+	if err != nil {
+		return in, err
+	}
+	return in, validator.check(k.Name, gpu.Input{Fields: in.Fields, Arrays: in.Arrays}) // NewOperand has checked the rest
+}
+
+// Executor is a WebGPU device that carries out submissions: the worker process, or a browser.
+type Executor interface {
+	submission.Executor
+	Info() Info
+	Close() error
+}
+
+// NewAdapter returns the adapter that runs jobs on an executor.
+func NewAdapter(e Executor) Adapter { return &queued{e, submission.NewQueue(e)} }
+
+type queued struct {
+	Executor
+	queue *submission.Queue
+}
+
+func (q *queued) Run(job Job) ([]byte, Phases, error) {
+	began := time.Now()
+	lowered, err := job.lower()
+	if err != nil {
+		return nil, Phases{}, err
+	}
+	lowering := time.Since(began)
+	output, phases, err := q.queue.Run(lowered)
+	if err != nil {
+		return nil, Phases{}, fmt.Errorf("%s on %s: %w", job.Kernel, q.Info(), err)
+	}
+	phases.Host += lowering
+	return output, phases, nil
 }

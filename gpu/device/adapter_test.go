@@ -2,10 +2,8 @@ package device
 
 import (
 	"bytes"
-	"errors"
 	"math/rand/v2"
 	"os"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -14,14 +12,15 @@ import (
 )
 
 // untested starts a worker without the self-test, which compiles every shader.
-func untested(t *testing.T, env ...string) Adapter {
+func untested(t testing.TB, env ...string) Adapter {
 	t.Helper()
 	w := &webgpu{}
+	a := NewAdapter(w)
 	needs(t, func(o Options) (Device, error) {
 		w.opts = o
-		return &shaders{Adapter: w}, w.start()
+		return &shaders{Adapter: a}, w.start()
 	}, Options{Env: env})
-	return w
+	return a
 }
 
 // Hardware may round differently, even in a guarded variant.
@@ -42,81 +41,14 @@ func TestEveryVariantAgreesWithReference(t *testing.T) {
 		}
 		want, _, _ := k.Reference(c.input)
 		for _, v := range k.Variants {
+			if testing.Short() && v.Form != gpu.Direct && k.Floats && !strings.HasSuffix(v.Name, gpu.FMA) { // they compile slowly
+				continue
+			}
 			got, _, err := a.Run(Job{Kernel: k.Name, Variant: v.Name, Input: c.input})
 			if err != nil || !matches(inexact, k, c.input, got, want) {
 				t.Errorf("%s, %s, %s: the output differs from the Reference's (error: %v)", c.kernel, v.Name, c.name, err)
 			}
 		}
-	}
-}
-
-// standIn is an adapter that computes on the CPU, and misbehaves in some variants.
-type standIn struct {
-	software              bool
-	fuses, fails, botches []string
-}
-
-func (s standIn) Info() Info { return Info{Kind: WebGPU, Adapter: "stand-in", Software: s.software} }
-
-func (standIn) Close() error { return nil }
-
-func (s standIn) Run(job Job) ([]byte, Phases, error) {
-	d := NewCPU()
-	switch {
-	case slices.Contains(s.fails, job.Variant):
-		return nil, Phases{}, errors.New("the shader does not compile")
-	case slices.Contains(s.botches, job.Variant):
-		d = damaged{d, job.Kernel, func(out []byte) { out[len(out)-1] ^= 0x40 }}
-	case slices.Contains(s.fuses, job.Variant):
-		d = fusing{d, 1}
-	}
-	out, err := d.Do(job.Kernel, job.Input)
-	return out, Phases{}, err
-}
-
-func TestGPUTakesTheFirstVariantThatPasses(t *testing.T) {
-	const direct, directGuarded, tiled, tiledGuarded = gpu.Direct, gpu.DirectGuarded, gpu.Tiled, gpu.TiledGuarded
-	unguarded := []string{direct, tiled}
-	for name, c := range map[string]struct {
-		adapter          standIn
-		opts             Options
-		floats, integers string // the variants of the float kernels and of matmul.i8
-		inexact          bool
-	}{
-		"software":                {standIn{software: true}, Options{}, direct, direct, false},
-		"hardware":                {standIn{}, Options{}, tiled, tiled, false},
-		"software that fuses":     {standIn{software: true, fuses: unguarded}, Options{}, directGuarded, direct, false},
-		"hardware that fuses":     {standIn{fuses: unguarded}, Options{}, tiledGuarded, tiled, false},
-		"exact before tolerated":  {standIn{fuses: unguarded}, Options{Tolerant: true}, tiledGuarded, tiled, false},
-		"guards do not help":      {standIn{fuses: gpu.VariantNames()}, Options{}, "", tiled, false},
-		"the first that is close": {standIn{botches: []string{tiled}, fuses: gpu.VariantNames()}, Options{Tolerant: true}, tiledGuarded, direct, true},
-		"tiles do not compile":    {standIn{fails: []string{tiled, tiledGuarded}, fuses: unguarded}, Options{}, directGuarded, direct, false},
-		"forced":                  {standIn{software: true}, Options{Variant: tiledGuarded}, tiledGuarded, tiled, false},
-		"forced, and fails":       {standIn{fuses: unguarded}, Options{Variant: direct}, "", direct, false},
-	} {
-		g, err := NewGPU(c.adapter, c.opts)
-		if err != nil {
-			t.Fatalf("%s: %v", name, err)
-		}
-		info := g.Info()
-		got := []string{g.Variant(gpu.MatMul), g.Variant(gpu.CosineTopK), g.Variant(gpu.MatMulInt8), g.Variant(gpu.BFS)}
-		if want := []string{c.floats, c.floats, c.integers, direct}; !slices.Equal(got, want) || info.Inexact != c.inexact {
-			t.Errorf("%s: want %q, got %q; self-test: %s", name, want, got, info.SelfTest)
-		}
-		if (info.Excluded == "matmul.f32, cosine.topk") != (c.floats == "") || !strings.HasSuffix(info.SelfTest, "matmul.i8 "+c.integers) {
-			t.Errorf("%s: %+v", name, info)
-		}
-		if c.floats != "" {
-			k := byName(t, gpu.MatMul)
-			input := k.Random(rand.New(rand.NewPCG(1, 1)), 2000)
-			want, _, _ := k.Reference(input)
-			if out, err := g.Do(k.Name, input); err != nil || bytes.Equal(out, want) == c.inexact {
-				t.Errorf("%s: a job did not run in the chosen variant (error: %v)", name, err)
-			}
-		}
-	}
-	if _, err := NewGPU(standIn{}, Options{Variant: "tile"}); err == nil || !strings.Contains(err.Error(), "there are direct, ") {
-		t.Errorf("an unknown variant: %v", err)
 	}
 }
 
@@ -130,8 +62,8 @@ func TestTimedJobHasPhasesAndTheSameOutput(t *testing.T) {
 	if err != nil || !bytes.Equal(got, want) {
 		t.Errorf("the output differs from the Reference's (error: %v)", err)
 	}
-	if min(p.Upload, p.Compute, p.Readback) <= 0 || p.Upload+p.Compute+p.Readback > time.Since(began) {
-		t.Errorf("want three parts of %v, got %+v", time.Since(began), p)
+	if min(p.Host, p.Upload, p.Compute, p.Readback) <= 0 || p.Upload+p.Compute+p.Readback > time.Since(began) {
+		t.Errorf("want four parts of %v, got %+v", time.Since(began), p)
 	}
 	g := &GPU{shaders: &shaders{Adapter: a}}
 	if peaks, err := g.Peaks(0); err != nil || peaks.Arithmetic <= 0 || peaks.Bandwidth <= 0 {
@@ -147,12 +79,8 @@ type steady struct {
 }
 
 func (s steady) Run(job Job) ([]byte, Phases, error) {
-	program, err := job.Lower()
-	if err != nil {
-		return nil, Phases{}, err
-	}
 	p, _ := findProbe(job.Kernel)
-	_, work, last := p.at(int(job.Input[0]))
+	program, work, last := p.at(int(job.Input[0]))
 	if s.cheat {
 		last = 0
 	}

@@ -31,18 +31,25 @@ func TestChromiumAgreesWithReference(t *testing.T) {
 	}
 	defer browser.Close()
 	t.Logf("%d inputs on %s in %s", len(cases), browser.Adapter, browser.Version)
+	a := NewAdapter(inChromium{browser})
 	for _, c := range cases {
 		k := byName(t, c.kernel)
 		want, _, _ := k.Reference(c.input)
 		for _, v := range k.Variants {
-			program, err := v.Lower(c.input)
-			if err != nil {
-				t.Fatal(err)
-			}
-			got, _, err := browser.Run(program, false)
+			got, _, err := a.Run(Job{Kernel: k.Name, Variant: v.Name, Input: c.input})
 			if err != nil || !matches(!browser.Software, k, c.input, got, want) {
 				t.Errorf("%s, %s, %s: the output differs from the Reference's (error: %v)", c.kernel, v.Name, c.name, err)
 			}
 		}
 	}
+	d, err := NewGPU(a, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	agreeWithKeptOperand(t, d, gpu.MatMul, [3]uint32{16, 2048, 1100})
+	agreeWithKeptOperand(t, d, gpu.MatMul, [3]uint32{1, 2048, 1100})
 }
+
+type inChromium struct{ *browsergpu.Browser }
+
+func (c inChromium) Info() Info { return Info{Kind: WebGPU, Adapter: c.Adapter, Software: c.Software} }

@@ -30,29 +30,44 @@ func (cpu) Has(kernel string) bool {
 func (cpu) Close() error { return nil }
 
 func (c cpu) Do(kernel string, input []byte) ([]byte, error) {
+	if kernel == gpu.Classify { // its parser does all of its validation
+		return c.classify(input)
+	}
+	in, err := parse(kernel, input)
+	if err != nil {
+		return nil, err
+	}
+	if kernel == gpu.CosineTopK { // it checks each vector while that is in the cache
+		return c.cosineTopK(in)
+	}
+	if err := c.check(kernel, in); err != nil {
+		return nil, err
+	}
 	switch kernel {
 	case gpu.MatMul:
-		return c.matMul(input)
+		return c.matMul(in), nil
 	case gpu.PrefixSum:
-		return c.prefixSum(input)
+		return c.prefixSum(in), nil
 	case gpu.Histogram:
-		return c.histogram(input)
+		return c.histogram(in), nil
 	case gpu.PageRank:
-		return c.pageRank(input)
-	case gpu.Classify:
-		return c.classify(input)
-	case gpu.CosineTopK:
-		return c.cosineTopK(input)
+		return c.pageRank(in), nil
 	case gpu.MatMulInt8:
-		return c.matMulInt8(input)
+		return c.matMulInt8(in), nil
 	case gpu.BFS:
-		return c.bfs(input)
+		return c.bfs(in), nil
 	case gpu.Components:
-		return c.components(input)
+		return c.components(in), nil
 	case gpu.PageRankStep:
-		return c.pageRankStep(input)
+		return c.pageRankStep(in, input), nil
 	}
 	return nil, unknownKernel(kernel)
+}
+
+// graphOf returns the graph of a graph kernel's input. The edges may share the input's memory.
+func graphOf(in gpu.Input) gpu.EdgeList {
+	ends, edges := asWords(in.Ends()), in.Fields[1]
+	return gpu.EdgeList{Nodes: in.Fields[0], From: ends[:edges], To: ends[edges:]}
 }
 
 // split returns the number of ranges into which to divide n items: at most one per core, each of at least grain items.

@@ -8,12 +8,8 @@ import (
 
 // bfs groups the edges by source and expands one level at a time. It uses one core: grouping half of the edges on
 // a second one slows the search by as much as it saves.
-func (c cpu) bfs(input []byte) ([]byte, error) {
-	h, g, err := c.readGraph(gpu.BFS, input)
-	if err != nil {
-		return nil, err
-	}
-	source, depth := h[2], h[3]
+func (c cpu) bfs(in gpu.Input) []byte {
+	g, source, depth := graphOf(in), in.Fields[2], in.Fields[3]
 	edges := c.groupBySource(g)
 	distance := slices.Repeat([]uint32{gpu.Unreached}, int(g.Nodes))
 	distance[source] = 0
@@ -21,7 +17,7 @@ func (c cpu) bfs(input []byte) ([]byte, error) {
 	for level := uint32(1); level <= depth && len(queue) > 0; level++ {
 		queue = edges.expand(queue[len(queue):], queue, distance, level)
 	}
-	return asBytes(distance), nil
+	return asBytes(distance)
 }
 
 // adjacency holds the edges from node v in targets[first[v]:first[v+1]].

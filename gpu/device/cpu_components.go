@@ -3,11 +3,8 @@ package device
 import "github.com/lifegraph-os/lgos-sim/gpu"
 
 // components builds a forest for each range of the edges, and joins the forests.
-func (c cpu) components(input []byte) ([]byte, error) {
-	_, g, err := c.readGraph(gpu.Components, input)
-	if err != nil {
-		return nil, err
-	}
+func (c cpu) components(in gpu.Input) []byte {
+	g := graphOf(in)
 	forests := make([]forest, c.split(len(g.From), max(int(g.Nodes), 1<<15)))
 	parallel(len(g.From), len(forests), func(p, low, high int) {
 		f := make(forest, g.Nodes)
@@ -27,7 +24,7 @@ func (c cpu) components(input []byte) ([]byte, error) {
 		}
 		all.flatten()
 	}
-	return asBytes([]uint32(all)), nil
+	return asBytes([]uint32(all))
 }
 
 // forest is a union-find structure that holds each node's parent. No parent is above its child, so a root is the lowest

@@ -12,18 +12,14 @@ import (
 const batchWords = 1 << 12
 
 // cosineTopK scores ranges of vectors in parallel, keeps the best k of each range, and merges those.
-func (c cpu) cosineTopK(input []byte) ([]byte, error) {
-	h, arrays, err := gpu.Header(gpu.CosineTopK, input)
-	if err != nil {
-		return nil, err
-	}
-	n, dim, k := int(h[0]), int(h[1]), int(h[2])
-	all := reinterpret[float32](asWords(arrays))
+func (c cpu) cosineTopK(in gpu.Input) ([]byte, error) {
+	n, dim, k := int(in.Fields[0]), int(in.Fields[1]), int(in.Fields[2])
+	query, vectors := reinterpret[float32](asWords(in.Arrays)), reinterpret[float32](asWords(in.Operand))
 	parts := c.split(n, 1+(1<<18)/dim)
 	lists, valid := make([][]match, parts), make([]bool, parts)
-	parallel(n, parts, func(p, low, high int) { lists[p], valid[p] = c.nearest(k, all[:dim], all[dim:], low, high) })
+	parallel(n, parts, func(p, low, high int) { lists[p], valid[p] = c.nearest(k, query, vectors, low, high) })
 	if slices.Contains(valid, false) {
-		return nil, elementError(gpu.CosineTopK, input)
+		return nil, elementError(gpu.CosineTopK, in)
 	}
 	best := slices.Concat(lists...)
 	slices.SortFunc(best, bestFirst)
@@ -36,7 +32,7 @@ func (c cpu) cosineTopK(input []byte) ([]byte, error) {
 
 // nearest returns the best k of the vectors low..high, in order, and whether they and the query are valid.
 func (c cpu) nearest(k int, query, vectors []float32, low, high int) (best []match, valid bool) {
-	invalid := func(x []float32) bool { return !c.withinMagnitudes(reinterpret[uint32](x), 0x1p-20, 0x1p10) }
+	invalid := func(x []float32) bool { return !c.areVectors(reinterpret[uint32](x)) }
 	if invalid(query) {
 		return nil, false
 	}

@@ -8,12 +8,8 @@ import (
 
 // histogram counts each range separately and adds up the counts. It divides by multiplying with a reciprocal, which
 // gives a quotient that may be one too small. The remainder is then bins too large, so each bin has two counters.
-func (c cpu) histogram(input []byte) ([]byte, error) {
-	h, arrays, err := gpu.Header(gpu.Histogram, input)
-	if err != nil {
-		return nil, err
-	}
-	bins, x := h[0], asWords(arrays)
+func (c cpu) histogram(in gpu.Input) []byte {
+	bins, x := in.Fields[0], asWords(in.Arrays)
 	counts := make([][]uint32, c.split(len(x), 1<<16))
 	parallel(len(x), len(counts), func(p, low, high int) { counts[p] = countRemainders(x[low:high], bins) })
 	out := make([]uint32, bins)
@@ -22,7 +18,7 @@ func (c cpu) histogram(input []byte) ([]byte, error) {
 			out[b] += count[b] + count[bins+b]
 		}
 	}
-	return asBytes(out), nil
+	return asBytes(out)
 }
 
 func countRemainders(x []uint32, bins uint32) []uint32 {

@@ -11,23 +11,16 @@ const (
 
 	// blockWords is the size of the packed panels that a core works on at a time: 256 KiB, half of a small L2 cache.
 	blockWords = 1 << 16
+	// minBlockPanels overrides that for a long k, since all of A is read again for each block.
+	minBlockPanels = 4
 	// productGrain is the least number of multiply-adds that is worth a core.
 	productGrain = 1 << 21
 )
 
-func (c cpu) matMul(input []byte) ([]byte, error) {
-	h, arrays, err := gpu.Header(gpu.MatMul, input)
-	if err != nil {
-		return nil, err
-	}
-	words := asWords(arrays)
-	if !c.withinMagnitudes(words, 0x1p-20, 0x1p20) {
-		return nil, elementError(gpu.MatMul, input)
-	}
-	m, k, n := int(h[0]), int(h[1]), int(h[2])
-	all := reinterpret[float32](words)
-	b := all[m*k:]
-	p := product[float32]{m: m, k: k, n: n, a: all[:m*k], tile: c.ops.TileF32}
+func (c cpu) matMul(in gpu.Input) []byte {
+	m, k, n := int(in.Fields[0]), int(in.Fields[1]), int(in.Fields[2])
+	a, b := reinterpret[float32](asWords(in.Arrays)), reinterpret[float32](asWords(in.Operand))
+	p := product[float32]{m: m, k: k, n: n, a: a, tile: c.ops.TileF32}
 	p.pack = func(panel []float32, column, width int) {
 		for row := range k {
 			to, from := panel[row*tileColumns:], b[row*n+column:]
@@ -39,7 +32,7 @@ func (c cpu) matMul(input []byte) ([]byte, error) {
 			}
 		}
 	}
-	return asBytes(p.compute(c)), nil
+	return asBytes(p.compute(c))
 }
 
 // product is the multiplication of an m×k matrix by a k×n matrix, tile by tile. No sum is ever divided between tiles or
@@ -73,7 +66,7 @@ func (p *product[T]) region(out []T, top, bottom, left, right int) {
 		return
 	}
 	size := tileColumns * p.k
-	panels := min(max(blockWords/size, 1), (right-left+tileColumns-1)/tileColumns)
+	panels := min(max(blockWords/size, minBlockPanels), (right-left+tileColumns-1)/tileColumns)
 	block, edge := make([]T, panels*size), make([]T, tileRows*tileColumns)
 	var padded []T // the last rows, if they do not fill a tile
 	if rest := (bottom - top) % tileRows; rest > 0 {

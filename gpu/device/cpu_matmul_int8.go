@@ -4,11 +4,9 @@ import "github.com/lifegraph-os/lgos-sim/gpu"
 
 // matMulInt8 widens the elements to 16 bits and pairs them along k, since one instruction multiplies and adds such pairs
 // exactly. The instruction for bytes would take twice as many, but it saturates.
-func (c cpu) matMulInt8(input []byte) ([]byte, error) {
-	in, err := gpu.DecodeMatMulInt8(input)
-	if err != nil {
-		return nil, err
-	}
+func (c cpu) matMulInt8(input gpu.Input) []byte {
+	h := input.Fields
+	in := gpu.MatMulInt8Input{M: int(h[0]), K: int(h[1]), N: int(h[2]), A: input.Arrays, B: input.Operand}
 	pairs := (in.K + 1) / 2
 	p := product[uint32]{m: in.M, k: pairs, n: in.N, a: make([]uint32, in.M*pairs), tile: c.ops.TilePairs}
 	for i := range in.M {
@@ -29,5 +27,5 @@ func (c cpu) matMulInt8(input []byte) ([]byte, error) {
 			c.ops.Interleave((*[tileColumns]uint32)(panel[i*tileColumns:]), segment(2*i), segment(2*i+1))
 		}
 	}
-	return asBytes(p.compute(c)), nil
+	return asBytes(p.compute(c))
 }

@@ -8,12 +8,9 @@ import (
 
 // pageRank sorts the edges by target. A round then takes a running sum over the edges, and a node receives the difference
 // between the sums at the ends of its edges. Unlike a loop for each node, that has no branch to mispredict.
-func (c cpu) pageRank(input []byte) ([]byte, error) {
-	h, g, err := c.readGraph(gpu.PageRank, input)
-	if err != nil {
-		return nil, err
-	}
-	n, rounds := int(g.Nodes), h[2]
+func (c cpu) pageRank(in gpu.Input) []byte {
+	g := graphOf(in)
+	n, rounds := int(g.Nodes), in.Fields[2]
 	links, first := countEnds(g.From, n), make([]uint32, n+1)
 	c.ops.Scan(first[1:], countEnds(g.To, n))
 	sources, free := make([]uint32, len(g.From)), slices.Clone(first)
@@ -42,7 +39,7 @@ func (c cpu) pageRank(input []byte) ([]byte, error) {
 			}
 		})
 	}
-	return asBytes(rank), nil
+	return asBytes(rank)
 }
 
 // countEnds returns how often each of n nodes occurs in ends.

@@ -10,24 +10,10 @@ import (
 // pageRankStep divides once for each node and then adds along the edges. For a single round, sorting the edges would
 // cost more than it saves. It uses one core, because a second would need counters of its own, and adding them up takes
 // back the gain.
-func (c cpu) pageRankStep(input []byte) ([]byte, error) {
-	h, arrays, err := gpu.Header(gpu.PageRankStep, input)
-	if err != nil {
-		return nil, err
-	}
-	n, step := int(h[0]), h[2]
-	rank := asWords(arrays[:4*n])
-	var total uint64
-	for _, r := range rank {
-		total += uint64(r)
-	}
-	if total > gpu.RankOne {
-		return nil, elementError(gpu.PageRankStep, input)
-	}
-	_, g, err := c.readGraph(gpu.PageRankStep, input)
-	if err != nil {
-		return nil, err
-	}
+func (c cpu) pageRankStep(in gpu.Input, input []byte) []byte {
+	g := graphOf(in)
+	n, step := int(g.Nodes), in.Fields[2]
+	rank := asWords(in.Arrays[:4*n])
 	given, next := make([]uint32, n), countEnds(g.From, n)
 	base := baseRank(g.Nodes, shareRanks(given, rank, next))
 	for i := range next { // the counts of links are no longer needed
@@ -39,5 +25,5 @@ func (c cpu) pageRankStep(input []byte) ([]byte, error) {
 	out := bytes.Clone(input)
 	binary.LittleEndian.PutUint32(out[8:], step+1)
 	copy(out[12:], asBytes(next))
-	return out, nil
+	return out
 }

@@ -34,7 +34,7 @@ func cpuPaths() map[string]cpu {
 // and leaves the input unchanged. It reports whether the input is valid.
 func sameOnEveryPath(t testing.TB, k gpu.Kernel, what string, input []byte) bool {
 	t.Helper()
-	want, _, wantErr := k.Reference(input)
+	want, _, wantErr := byName(t, k.Name).Reference(input) // with the limits of a device
 	for name, d := range cpuPaths() {
 		offset := d.parts - 1
 		moved := append(make([]byte, offset, offset+len(input)), input...)[offset:]

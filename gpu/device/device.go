@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -38,6 +39,7 @@ type Info struct {
 	Kind     string `json:"kind"`
 	Adapter  string `json:"adapter"`
 	Driver   string `json:"driver,omitempty"`
+	DriverID string `json:"driver_id,omitempty"` // changes when the driver is replaced
 	Backend  string `json:"backend,omitempty"`
 	SelfTest string `json:"self_test,omitempty"` // self-test result, or why the device is unusable
 	Note     string `json:"note,omitempty"`      // which devices were unavailable, and why
@@ -67,8 +69,12 @@ type Options struct {
 	// a simulation never sets it.
 	Tolerant bool
 	// Variant, one of gpu.VariantNames, is the only shader variant that a GPU tries; see gpu.Kernel.NearestVariant. It must
-	// still pass the self-test. If it is empty, the GPU takes the first of gpu.Kernel.VariantsFor that passes.
+	// still pass the self-test. If it is empty, the GPU times the variants that pass, and takes the fastest.
 	Variant string
+	// Memory keeps that choice. OpenWebGPU defaults to the user's cache folder.
+	Memory Memory
+	// Adapter is the WebGPU adapter to use: its place in Adapters, from 1, or a part of its name. Empty means the first.
+	Adapter string
 }
 
 // ErrNotBuilt means that this build does not support the requested kind of device.
@@ -77,7 +83,7 @@ var ErrNotBuilt = errors.New("this build has no WebGPU and no ONNX Runtime: they
 // Open opens and self-tests the devices of a kind:
 //   - "cpu" is the CPU alone.
 //   - "webgpu" is a GPU, plus ONNX Runtime if available. It is an error if there is no GPU.
-//   - "auto" is like "webgpu", but falls back to the CPU and reports that through opts.Say.
+//   - "auto" is like "webgpu", but falls back to the CPU and reports that through opts.Say, unless opts names an adapter.
 func Open(kind string, opts Options) (Device, error) {
 	if err := CheckVariant(opts.Variant); err != nil {
 		return nil, err
@@ -95,7 +101,7 @@ func Open(kind string, opts Options) (Device, error) {
 	adapter, err := OpenWebGPU(opts)
 	if err == nil {
 		parts = append(parts, adapter)
-	} else if kind == WebGPU {
+	} else if kind == WebGPU || opts.Adapter != "" {
 		return nil, fmt.Errorf("device webgpu: %w", err)
 	} else {
 		missing = append(missing, "no WebGPU: "+err.Error())
@@ -115,23 +121,32 @@ func Open(kind string, opts Options) (Device, error) {
 	return t, nil
 }
 
-// List tries to open each kind of device and returns the results, for `lgos-sim devices`.
+// List tries to open each device and returns the results, for `lgos-sim devices`. It has all WebGPU adapters in the order of
+// Adapters, whichever opts names.
 func List(opts Options) []Info {
-	var list []Info
-	for _, try := range []struct {
-		kind string
-		open func(Options) (Device, error)
-	}{{CPU, func(Options) (Device, error) { return withSelfTest(NewCPU()) }}, {WebGPU, OpenWebGPU}, {ONNX, OpenONNX}} {
-		d, err := try.open(opts)
+	try := func(untested Info, open func(Options) (Device, error)) Info {
+		d, err := open(opts)
 		if err != nil {
-			list = append(list, Info{Kind: try.kind, Adapter: "none", SelfTest: err.Error()})
-			continue
+			untested.SelfTest = err.Error()
+			return untested
 		}
-		list = append(list, d.Info())
-		d.Close()
+		defer d.Close()
+		return d.Info()
 	}
-	return list
+	list := []Info{try(Info{Kind: CPU, Adapter: NoAdapter}, func(Options) (Device, error) { return withSelfTest(NewCPU()) })}
+	adapters, err := Adapters(opts)
+	if err != nil {
+		list = append(list, Info{Kind: WebGPU, Adapter: NoAdapter, SelfTest: err.Error()})
+	}
+	for i, a := range adapters {
+		opts.Adapter = strconv.Itoa(i + 1)
+		list = append(list, try(a, OpenWebGPU))
+	}
+	return append(list, try(Info{Kind: ONNX, Adapter: NoAdapter}, OpenONNX))
 }
+
+// NoAdapter is the Adapter in List of a kind of device that is missing.
+const NoAdapter = "none"
 
 // composite routes each kernel to the first member device that can run it.
 type composite struct {

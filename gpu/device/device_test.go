@@ -4,14 +4,12 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
-
-	"pgregory.net/rapid"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
@@ -37,10 +35,13 @@ func self(o Options) Options {
 	if len(o.Worker) == 0 {
 		o.Worker = []string{os.Args[0], "gpu-worker"}
 	}
+	if o.Memory == nil { // a faulty worker's choice must not reach the user's cache
+		o.Memory = notes{}
+	}
 	return o
 }
 
-func workerOf(d Device) *webgpu { return d.(*GPU).shaders.Adapter.(*webgpu) }
+func workerOf(d Device) *webgpu { return d.(*GPU).shaders.Adapter.(*queued).Executor.(*webgpu) }
 
 func gpuOff() bool { return os.Getenv("GPU") == "off" }
 
@@ -131,7 +132,7 @@ func TestONNXRuntimeAgreesWithReference(t *testing.T) {
 }
 
 func byName(t testing.TB, name string) gpu.Kernel {
-	k, ok := gpu.Find(name)
+	k, ok := gpu.FindLarge(name)
 	if !ok {
 		t.Fatalf("no kernel %s", name)
 	}
@@ -146,7 +147,8 @@ func TestBadInputIsAnInputErrorEverywhere(t *testing.T) {
 	}
 	for _, k := range gpu.All() {
 		for _, input := range [][]byte{nil, {1}, make([]byte, 64), make([]byte, 2*gpu.MaxInput)} {
-			_, want := k.Work(input)
+			large, _ := gpu.FindLarge(k.Name)
+			_, want := large.Work(input)
 			for _, d := range devices {
 				if !d.Has(k.Name) {
 					continue
@@ -212,24 +214,22 @@ func TestSelfTestCatchesAWrongShader(t *testing.T) {
 	}
 }
 
-// Killing the worker, idle or in the middle of a job, loses no job and changes no bit.
+// Killing the worker, idle or in the middle of a job, loses no job and no kept operand, and changes no bit.
 func TestNoJobIsLostWhenTheWorkerDies(t *testing.T) {
-	d := needs(t, OpenWebGPU, Options{})
+	armed := filepath.Join(t.TempDir(), "armed")
+	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=is-killed", "LGOS_TEST_ARMED=" + armed}}).(*GPU)
 	w := workerOf(d)
-	k := byName(t, gpu.MatMulInt8)
-	input := k.Random(rand.New(rand.NewPCG(3, 3)), 200000)
-	want, err := NewCPU().Do(k.Name, input)
-	if err != nil {
-		t.Fatal(err)
-	}
+	job, want := keptJob(t, gpu.MatMulInt8, [3]uint32{30, 200, 100})
 	for i := range 6 {
 		switch i {
-		case 1, 3: // killed with the job in flight
-			w.killInFlight = true
+		case 1, 3: // with the job in flight
+			if err := os.WriteFile(armed, nil, 0o600); err != nil {
+				t.Fatal(err)
+			}
 		case 5: // the worker is idle
 			w.worker.cmd.Process.Kill()
 		}
-		if got, err := d.Do(k.Name, input); err != nil || !bytes.Equal(got, want) {
+		if got, _, err := d.Run(job); err != nil || !bytes.Equal(got, want) {
 			t.Errorf("job %d: lost or changed: %v", i, err)
 		}
 	}
@@ -243,7 +243,7 @@ func TestAPoisonousJobIsGivenUp(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=dies-of-big-jobs"}})
 	k := byName(t, gpu.PrefixSum)
 	draw := rand.New(rand.NewPCG(4, 4))
-	if _, err := d.Do(k.Name, k.Random(draw, 50000)); err == nil || !strings.Contains(err.Error(), "failed after 3 attempts") || !strings.Contains(err.Error(), "dying") {
+	if _, err := d.Do(k.Name, k.Random(draw, 1<<20)); err == nil || !strings.Contains(err.Error(), "failed after 3 attempts") || !strings.Contains(err.Error(), "dying") {
 		t.Errorf("%v", err)
 	}
 	input := k.Random(draw, 100)
@@ -311,44 +311,23 @@ func TestBenchHasARowForEveryDevice(t *testing.T) {
 	}
 }
 
-func TestFramesRoundTrip(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		kind, id := rapid.Byte().Draw(t, "kind"), rapid.Uint32().Draw(t, "id")
-		a, b := rapid.SliceOf(rapid.Byte()).Draw(t, "a"), rapid.SliceOf(rapid.Byte()).Draw(t, "b")
-		var pipe bytes.Buffer
-		if err := writeFrame(&pipe, kind, id, a, b); err != nil {
-			t.Fatal(err)
+func TestAnAdapterIsChosenByNumberOrName(t *testing.T) {
+	if gpuOff() {
+		t.Skip("switched off by GPU=off")
+	}
+	list, err := Adapters(self(Options{}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	last := list[len(list)-1]
+	for _, name := range []string{fmt.Sprint(len(list)), last.Adapter} {
+		w := &webgpu{opts: self(Options{Adapter: name})}
+		if err := w.start(); err != nil || w.info != last || last.DriverID == "" {
+			t.Errorf("%q: want %+v, got %+v (error: %v)", name, last, w.info, err)
 		}
-		f, err := readFrame(&pipe)
-		if err != nil || f.kind != kind || f.id != id || !bytes.Equal(f.payload, append(bytes.Clone(a), b...)) {
-			t.Fatalf("%v %v", f, err)
-		}
-		if _, err := readFrame(&pipe); err != io.EOF {
-			t.Fatalf("after the last frame: %v", err)
-		}
-	})
-}
-
-func FuzzFrame(f *testing.F) {
-	var pipe bytes.Buffer
-	writeFrame(&pipe, frameJob, 1, []byte{5}, []byte("hello"), []byte("input"))
-	writeFrame(&pipe, frameInfo, 0, []byte(`{"kind":"webgpu"}`))
-	f.Add(pipe.Bytes())
-	f.Add([]byte{255, 255, 255, 255, 1, 0, 0, 0, 0})
-	f.Fuzz(func(t *testing.T, b []byte) {
-		r := bytes.NewReader(b)
-		for {
-			fr, err := readFrame(r)
-			if err != nil {
-				return
-			}
-			if job, err := fr.job(); err == nil && 1+int(fr.payload[0])+len(job.Input) != len(fr.payload) {
-				t.Fatal("bytes were lost")
-			}
-			if out, phases, err := fr.result(true); err == nil && !bytes.Equal(appendPhases(bytes.Clone(out), phases), fr.payload) {
-				t.Fatal("the phases changed")
-			}
-			fr.info()
-		}
-	})
+		w.Close()
+	}
+	if _, err := Open(Auto, self(Options{Adapter: "no such card"})); err == nil || !strings.Contains(err.Error(), last.Adapter) {
+		t.Errorf("want an error that lists the adapters, and no fallback; got %v", err)
+	}
 }

@@ -108,12 +108,11 @@ func arithmeticProbe() probe {
 		groups := 16 << (2 * min(level, 4))
 		rounds := 64 << (2 * max(level-4, 0))
 		one := math.Float32bits(1)
-		params, _ := binary.Append(nil, binary.LittleEndian, []uint32{uint32(rounds), one, one}) // it fails only for types without a fixed size
 		p := &gpu.Program{
 			Source:  arithmeticSource,
-			Buffers: []gpu.Buffer{{Data: params}, {Size: 4 * probeGroup * groups}},
-			Passes:  []gpu.Pass{{Entry: "main", Bind: []int{0, 1}, Groups: [3]uint32{uint32(groups), 1, 1}}},
-			Output:  1, Size: 4 * probeGroup,
+			Buffers: []gpu.Buffer{{Size: 4 * probeGroup * groups}},
+			Passes:  []gpu.Pass{{Entry: "main", Params: []uint32{uint32(rounds), one, one}, Bind: gpu.Whole(0), Groups: [3]uint32{uint32(groups), 1, 1}}},
+			Size:    4 * probeGroup,
 		}
 		sum := chains*(probeGroup-1+links*rounds) + chains*(chains-1)/2 // below 2^24, so exact in any order
 		return p, 2 * chains * links * float64(rounds) * probeGroup * float64(groups), math.Float32bits(float32(sum))
@@ -130,7 +129,7 @@ func bandwidthProbe() probe {
 		groups := [3]uint32{uint32(size / element / probeGroup), 1, 1}
 		p := &gpu.Program{Source: bandwidthSource, Buffers: []gpu.Buffer{{Size: size}, {Size: size}}, Size: element * probeGroup}
 		for range copies {
-			p.Passes = append(p.Passes, gpu.Pass{Entry: "main", Bind: []int{p.Output, 1 - p.Output}, Groups: groups})
+			p.Passes = append(p.Passes, gpu.Pass{Entry: "main", Bind: gpu.Whole(p.Output, 1-p.Output), Groups: groups})
 			p.Output = 1 - p.Output
 		}
 		return p, 2 * float64(size) * float64(copies), uint32(copies * (probeGroup - 1))

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
 	"github.com/cogentcore/webgpu/wgpu"
@@ -20,6 +21,7 @@ import (
 func faultyDriver(fault string, real driver) driver {
 	armed := false
 	return driver{
+		compile: func(source string) (*wgpu.ShaderModule, error) { return real.compile(faultyShader(fault, source)) },
 		beginPass: func(encoder *wgpu.CommandEncoder) *wgpu.ComputePassEncoder {
 			if fault == "logs-passes" {
 				logPass()
@@ -35,20 +37,24 @@ func faultyDriver(fault string, real driver) driver {
 			if !armed || fault != "drops-job" {
 				real.submit(c)
 			}
+			if armed && fault == "is-killed" {
+				syscall.Kill(os.Getpid(), syscall.SIGKILL)
+			}
 		},
-		poll: func(result *wgpu.Buffer, wait bool) {
+		poll: func(result *wgpu.Buffer, wait bool) bool {
 			if wait {
 				panic("a blocking poll reports success after 5 s, whether or not the job has finished")
 			}
 			if armed && fault == "fails-map" {
+				armed = false
 				result.Unmap() // aborts the pending map
 			}
-			real.poll(result, wait)
+			return real.poll(result, wait)
 		},
 	}
 }
 
-// With drops-job the map succeeds on a buffer that was never written, as it does after the library's wait timed out.
+// With drops-job the map succeeds on a buffer that holds an earlier result, as it does after the library's wait timed out.
 func TestUnreadableResultRestartsTheWorker(t *testing.T) {
 	k := byName(t, gpu.MatMulInt8)
 	input := k.Random(rand.New(rand.NewPCG(6, 6)), 100)

@@ -1,57 +1,80 @@
-//go:build cgo && !nogpu && (linux || darwin) && (amd64 || arm64)
-
 package device
 
 import (
-	_ "embed"
+	"bytes"
+	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-//go:embed testdata/matmul-4c0cc62.wgsl
-var releasedMatMulSource string
-
-// lowerReleasedMatMul is the Lower of matmul.f32 at commit 4c0cc62.
-func lowerReleasedMatMul(input []byte) (*gpu.Program, error) {
-	in, err := gpu.DecodeMatMul(input)
-	if err != nil {
-		return nil, err
-	}
-	b, size := 12+4*len(in.A), 4*in.M*in.N
-	return &gpu.Program{
-		Source:  releasedMatMulSource,
-		Buffers: []gpu.Buffer{{Data: input[:12]}, {Data: input[12:b]}, {Data: input[b:]}, {Size: size}},
-		Passes:  []gpu.Pass{{Entry: "main", Bind: []int{0, 1, 2, 3}, Groups: [3]uint32{uint32(in.N+31) / 32, uint32(in.M+31) / 32, 1}}},
-		Output:  3, Size: size,
-	}, nil
-}
-
-// BenchmarkMatMulShader times whole jobs of 1024³ with the shader of commit 4c0cc62 and with the present one, in turns.
-// Both must give the Reference's result.
-func BenchmarkMatMulShader(b *testing.B) {
-	const side = 1024
-	r := rand.New(rand.NewPCG(1, 1))
-	input := gpu.EncodeMatMul(side, side, side, func() float32 { return r.Float32() - 0.5 })
-	devices := []Device{needs(b, OpenWebGPU, Options{Tolerant: true, Variant: gpu.Direct, Env: []string{"LGOS_TEST_WORKER=released-matmul"}}), needs(b, OpenWebGPU, Options{Tolerant: true})}
-	want, work, _ := byName(b, gpu.MatMul).Reference(input)
-	var took [2]time.Duration
+// reportMedians times a job, and reports the median of its whole time and of each phase. The output must be the CPU's.
+func reportMedians(b *testing.B, run func(Job) ([]byte, Phases, error), job Job, want []byte) {
+	times := map[string][]time.Duration{}
 	for b.Loop() {
-		for i, d := range devices {
-			began := time.Now()
-			got, err := d.Do(gpu.MatMul, input)
-			took[i] += time.Since(began)
-			if err != nil || !matches(d.Info().Inexact, byName(b, gpu.MatMul), input, got, want) {
-				b.Fatalf("shader %d differs from the Reference (error: %v)", i, err)
-			}
+		job.Timed = false
+		began := time.Now()
+		got, _, err := run(job)
+		whole := time.Since(began)
+		if err != nil || !bytes.Equal(got, want) {
+			b.Skipf("the output differs from the CPU's (error: %v)", err) // hardware fuses where no guard is
+		}
+		job.Timed = true
+		_, p, err := run(job)
+		if err != nil {
+			b.Fatal(err)
+		}
+		for unit, took := range map[string]time.Duration{"job": whole, "host": p.Host, "up": p.Upload, "compute": p.Compute, "down": p.Readback} {
+			times[unit] = append(times[unit], took)
 		}
 	}
-	flop := 2 * float64(work) * float64(b.N)
-	b.Log(devices[1].Info())
 	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(flop/float64(took[0]), "released-GFLOP/s")
-	b.ReportMetric(flop/float64(took[1]), "GFLOP/s")
-	b.ReportMetric(float64(took[0])/float64(took[1]), "speedup")
+	for unit, list := range times {
+		slices.Sort(list)
+		b.ReportMetric(1e6*list[len(list)/2].Seconds(), unit+"-µs")
+	}
+}
+
+// BenchmarkVariants times every variant of the kernels that have several, with a kept operand. It is for hardware:
+//
+//	go test ./gpu/device -run - -bench Variants -benchtime 9x
+func BenchmarkVariants(b *testing.B) {
+	a := untested(b)
+	products := [][3]uint32{{1, 4096, 4096}, {32, 768, 3072}, {128, 4096, 4096}, {256, 256, 256}, {1024, 1024, 1024}, {4096, 4096, 4096}}
+	for _, c := range []struct {
+		kernel string
+		shapes [][3]uint32
+	}{{gpu.MatMul, products}, {gpu.MatMulInt8, products}, {gpu.CosineTopK, [][3]uint32{{4096, 384, 10}, {65536, 384, 10}}}} {
+		for _, shape := range c.shapes {
+			b.Run(fmt.Sprintf("%s/%dx%dx%d", c.kernel, shape[0], shape[1], shape[2]), func(b *testing.B) {
+				job, err := shapeClass{sample: shape}.sampleJob(c.kernel)
+				if err != nil {
+					b.Fatal(err)
+				}
+				want, _ := NewCPU().Do(c.kernel, slices.Concat(job.Input, job.Operand.data))
+				for _, v := range byName(b, c.kernel).Variants {
+					job.Variant = v.Name
+					b.Run(v.Name, func(b *testing.B) { reportMedians(b, a.Run, job, want) })
+				}
+			})
+		}
+	}
+}
+
+// BenchmarkLargestTasks times the largest job that a task can have of each kernel.
+func BenchmarkLargestTasks(b *testing.B) {
+	d := needs(b, OpenWebGPU, Options{}).(*GPU)
+	b.Log(d.Info(), d.Info().SelfTest)
+	for _, k := range gpu.All() {
+		r := rand.New(rand.NewPCG(1, 2))
+		input := k.Random(r, 1<<21)
+		if isProduct(k.Name) {
+			input = inputOfShape(k.Name, [3]uint32{1024, 1024, 1024}, r)
+		}
+		want, _ := NewCPU().Do(k.Name, input)
+		b.Run(k.Name, func(b *testing.B) { reportMedians(b, d.Run, Job{Kernel: k.Name, Input: input}, want) })
+	}
 }

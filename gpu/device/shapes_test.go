@@ -8,7 +8,6 @@ import (
 	"math/bits"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -122,17 +121,3 @@ func agreeOnShapes(t *testing.T, d Device) {
 }
 
 func TestCPUAgreesOnShapedInputs(t *testing.T) { agreeOnShapes(t, NewCPU()) }
-
-// A device written for commit 4c0cc62 has only storage buffers, and runs Source.
-func TestSourceNeedsOnlyStorageBuffers(t *testing.T) {
-	for _, k := range gpu.All() {
-		for _, v := range append(k.Variants, gpu.Variant{Name: "Lower", Lower: k.Lower}) {
-			if p, err := v.Lower(k.Random(rand.New(rand.NewPCG(1, 1)), 40)); err != nil || strings.Contains(p.Source, "<uniform") {
-				t.Errorf("%s, %s: Source declares a uniform (error: %v)", k.Name, v.Name, err)
-			}
-		}
-	}
-	if !testing.Short() { // it compiles every shader again
-		agreeOnShapes(t, needs(t, OpenWebGPU, Options{Tolerant: true, Env: []string{"LGOS_TEST_WORKER=plain-source"}}))
-	}
-}

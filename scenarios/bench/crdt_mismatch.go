@@ -9,6 +9,13 @@ import (
 // ErrMismatch reports that a trace did not end with its recorded text. CRDT returns it together with a complete table.
 var ErrMismatch = errors.New("the final text is not the recorded one")
 
+// mismatch is an ErrMismatch of any benchmark that found a wrong result, in its own words.
+type mismatch string
+
+func (m mismatch) Error() string { return string(m) }
+
+func (mismatch) Is(target error) bool { return target == ErrMismatch }
+
 // compareText returns an ErrMismatch that shows the first difference from the recorded text, or nil if there is none.
 // how says in which way the text was produced, unless it was by writing the transactions.
 func (h *editTrace) compareText(text, how string) error {

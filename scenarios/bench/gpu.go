@@ -26,8 +26,11 @@ type GPUOptions struct {
 	Devices []string
 	Browser bool  // also time the device Browser
 	Sizes   []int // numbers in an input, or messages, texts or tokens, each lowered to a kernel's limit; none means the customary jobs
+	// Shapes are jobs of the matrix products, and of cosine.topk if Kernels names it. Without Sizes, they are the only jobs.
+	Shapes []GPUShape
 
-	Variant string // the only shader variant to try, as in device.Options; empty means the first that passes the self-test
+	Variant string // the only shader variant to try, as in device.Options; empty means the fastest that passes the self-test
+	Adapter string // the WebGPU adapter, as in device.Options
 
 	Context context.Context // cancelling it ends the benchmark with an error; may be nil
 }
@@ -36,12 +39,13 @@ const (
 	reference = "reference"
 	// oneCore ends the name of a device or library that is limited to one core. Its rows hold CPU time.
 	oneCore = "-1core"
-	// slowRun is the time above which a job is run only once, since a warm-up no longer matters.
-	slowRun = time.Second
+	// kept ends the name of a device whose rows find the job's operand already there.
+	kept = "-kept"
 )
 
 // GPU times every compute kernel on the reference and on each available device, and compares their outputs. It also times
 // gonum and ONNX Runtime where they have the operation, and the pretrained models. It changes GOMAXPROCS while it times a row on one core.
+// If a device's output differs, it returns the whole table and an error that is ErrMismatch.
 func GPU(o GPUOptions) (GPUTable, error) {
 	b := gpuBench{GPUOptions: o}
 	b.Context = cmp.Or(o.Context, context.Background())
@@ -53,6 +57,9 @@ func GPU(o GPUOptions) (GPUTable, error) {
 		}
 	}
 	if err := device.CheckVariant(o.Variant); err != nil {
+		return b.table, fmt.Errorf("bench: %w", err)
+	}
+	if err := o.CheckShapes(); err != nil {
 		return b.table, fmt.Errorf("bench: %w", err)
 	}
 	if slices.Equal(slices.Compact(slices.Clone(o.Devices)), []string{Provider}) { // a peer needs a row to stand beside
@@ -75,11 +82,7 @@ func GPU(o GPUOptions) (GPUTable, error) {
 		if len(o.Kernels) > 0 && !slices.Contains(o.Kernels, k.Name) {
 			continue
 		}
-		jobs := sizedJobs(k, o.Sizes)
-		if len(o.Sizes) == 0 {
-			jobs = gpuJobs(k)
-		}
-		for _, job := range jobs {
+		for job := range o.jobs(k) {
 			err = b.Context.Err()
 			if err == nil {
 				err = b.run(k, job)
@@ -98,7 +101,19 @@ func GPU(o GPUOptions) (GPUTable, error) {
 		return b.table, fmt.Errorf("bench: %s may run none of these kernels%s", strings.Join(o.Devices, ", "), b.table.whyExcluded())
 	}
 	b.table.Crossovers = crossovers(b.table.Rows)
-	return b.table, nil
+	return b.table, b.table.differences()
+}
+
+// differences returns an error that names the rows with a wrong output, if there are any.
+func (t GPUTable) differences() error {
+	var names []string
+	for _, r := range where(t.Rows, GPURow.differs) {
+		names = append(names, fmt.Sprintf("%s of %s on %s", r.Kernel, r.jobName(), r.Device))
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return mismatch("a result differs from the reference: " + strings.Join(names, ", "))
 }
 
 type gpuBench struct {
@@ -110,41 +125,29 @@ type gpuBench struct {
 
 // run adds the rows of one job.
 func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
-	work, err := k.Work(job.input)
+	k, _ = gpu.FindLarge(k.Name)
+	in, err := k.Parse(job.input)
 	if err != nil {
 		return err
 	}
-	blank := GPURow{Kernel: k.Name, Size: job.size, Shape: shapeOf(k.Name, job.input), Work: work, Unit: k.Unit, Sized: job.sized}
+	blank := GPURow{Kernel: k.Name, Size: job.size, Dims: job.dims, Shape: shapeOf(k.Name, in.Fields), Work: in.Work, Unit: k.Unit, Sized: job.sized}
 	firstRow, firstPeer := len(b.table.Rows), len(b.table.Peers)
 
 	want, err := b.timeReference(k, job.input, blank)
 	if err != nil {
 		return err
 	}
-	moved := len(job.input) + len(want)
+	moved := len(job.input) + len(want.output)
 
 	for _, d := range b.devices {
-		info := d.Info()
-		for _, single := range job.coreLimits() {
-			if !d.Has(k.Name) || single && info.Kind != device.CPU {
-				continue
-			}
-			row, got := blank, []byte(nil)
-			row.Device, row.Adapter, row.Backend, row.Software = info.Kind, info.Adapter, info.Backend, info.Software
-			own, _ := d.(clocked)
-			err := row.time(b.Least, single, own.clock, func() (err error) { got, err = d.Do(k.Name, job.input); return err })
-			if err != nil {
-				return fmt.Errorf("%s: %w", row.Device, err)
-			}
-			row.Equal = bytes.Equal(got, want)
-			row.Close = !row.Equal && info.Inexact && k.Floats && k.Close(job.input, got, want)
-			row.Declined = info.Inexact && k.Floats && !runner.MayRound(k.Name, job.input)
-			if shaders, ok := d.(shaderDevice); ok {
-				row.Variant = shaders.Variant(k.Name)
-				if row.Phases, err = b.timePhases(shaders, own.clock, k.Name, job.input, got); err != nil {
-					return fmt.Errorf("%s: %w", row.Device, err)
-				}
-			}
+		if !d.Has(k.Name) {
+			continue
+		}
+		rows, err := b.timeDevice(d, k, job, blank, want)
+		if err != nil {
+			return fmt.Errorf("%s: %w", d.Info().Kind, err)
+		}
+		for _, row := range rows {
 			b.add(&b.table.Rows, k, moved, row)
 		}
 	}
@@ -155,7 +158,7 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 		for _, library := range b.libraries(single) {
 			row := blank
 			row.Device, row.Adapter = library.name, library.version
-			if ok, err := b.timePeer(&row, library, single, job.input, want); err != nil {
+			if ok, err := b.timePeer(&row, library, single, job.input, want.output); err != nil {
 				return fmt.Errorf("%s: %w", library.name, err)
 			} else if ok {
 				b.add(&b.table.Peers, k, moved, row)
@@ -163,13 +166,56 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 		}
 	}
 	setRatios(b.table.Rows[firstRow:], b.table.Peers[firstPeer:])
-	return b.timeProviderPeer(k, blank, job.input, want, b.table.Rows[firstRow:])
+	return b.timeProviderPeer(k, blank, job.input, want.output, b.table.Rows[firstRow:])
 }
 
-// timeReference returns the right output of a job. It adds the reference's row, unless the options name the devices.
-func (b *gpuBench) timeReference(k gpu.Kernel, input []byte, row GPURow) (want []byte, err error) {
+// timeDevice returns a device's rows of one job: for the CPU perhaps also on one core, and for shaders also with the operand kept.
+func (b *gpuBench) timeDevice(d device.Device, k gpu.Kernel, job gpuJob, row GPURow, want expected) (rows []GPURow, err error) {
+	info := d.Info()
+	row.Device, row.Adapter, row.Backend, row.Software = info.Kind, info.Adapter, info.Backend, info.Software
+	row.Declined = info.Inexact && k.Floats && !runner.MayRound(k.Name, job.input)
+	add := func(r GPURow, got []byte) {
+		r.Equal = want.isEqual(got)
+		r.Close = !r.Equal && info.Inexact && k.Floats && k.Close(job.input, got, want.output)
+		rows = append(rows, r)
+	}
+	shaders, runsShaders := d.(shaderDevice)
+	if !runsShaders {
+		for _, single := range job.coreLimits() {
+			if single && info.Kind != device.CPU {
+				continue
+			}
+			r, got := row, []byte(nil)
+			if err := r.time(b.Least, single, nil, func() (err error) { got, err = d.Do(k.Name, job.input); return err }); err != nil {
+				return nil, err
+			}
+			add(r, got)
+		}
+		return rows, nil
+	}
+	jobs, err := shaderJobs(k, job.input)
+	if err != nil {
+		return nil, err
+	}
+	for _, j := range jobs {
+		r := row
+		got, err := b.timeShaders(&r, shaders, j)
+		if err != nil {
+			return nil, err
+		}
+		add(r, got)
+	}
+	return rows, nil
+}
+
+// timeReference returns the right output of a job. It adds the reference's row, unless the options name the devices or the job
+// is too large for the reference.
+func (b *gpuBench) timeReference(k gpu.Kernel, input []byte, row GPURow) (want expected, err error) {
+	if isProduct(k.Name) && row.Work > maxReferenceWork {
+		return expectLargeProduct(k, input)
+	}
 	compute := func() (err error) {
-		want, _, err = k.Reference(input)
+		want.output, _, err = k.Reference(input)
 		return err
 	}
 	if len(b.Devices) > 0 {
@@ -180,7 +226,7 @@ func (b *gpuBench) timeReference(k gpu.Kernel, input []byte, row GPURow) (want [
 	row.Equal = true
 	err = row.time(b.Least, false, nil, compute)
 	if err == nil {
-		b.add(&b.table.Rows, k, len(input)+len(want), row)
+		b.add(&b.table.Rows, k, len(input)+len(want.output), row)
 	}
 	return want, err
 }
@@ -271,59 +317,4 @@ func setRatios(rows, peers []GPURow) {
 			}
 		}
 	}
-}
-
-// time runs a job once to warm up, then at least three times and for at least the given time. If single is set, it limits
-// Go to one core and reads the process's CPU time, to which other processes add nothing. Otherwise it reads the
-// given clock, or wall time if that is nil.
-func (r *GPURow) time(least time.Duration, single bool, clock func() time.Duration, job func() error) error {
-	if clock == nil {
-		clock = wallClock()
-	}
-	runtime.GC() // so that this row does not pay for the garbage of the one before
-	if single {
-		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-		r.Device, clock = r.Device+oneCore, cpuTime
-	}
-	var took []time.Duration
-	warmUps, err := repeatJob(least, func() (time.Duration, error) {
-		start := clock()
-		err := job()
-		took = append(took, clock()-start)
-		return took[len(took)-1], err
-	})
-	if err != nil {
-		return err
-	}
-	took = took[warmUps:]
-	r.Runs, r.Median, r.Least = len(took), medianSeconds(took), slices.Min(took).Seconds()
-	r.Spread = spreadOf(took)
-	return nil
-}
-
-// repeatJob calls once to warm up, then at least three times and for at least the given time. A slow first call is the only
-// one, and is no warm-up.
-func repeatJob(least time.Duration, once func() (time.Duration, error)) (warmUps int, err error) {
-	first, err := once()
-	if first >= slowRun {
-		return 0, err
-	}
-	for start, runs := time.Now(), 0; err == nil && (runs < 3 || time.Since(start) < least && runs < 1000); runs++ {
-		_, err = once()
-	}
-	return 1, err
-}
-
-func wallClock() func() time.Duration {
-	begun := time.Now()
-	return func() time.Duration { return time.Since(begun) }
-}
-
-func spreadOf(took []time.Duration) Spread {
-	sorted := slices.Sorted(slices.Values(took))
-	return Spread{sorted[percentileIndex(len(sorted), 10)].Seconds(), sorted[percentileIndex(len(sorted), 90)].Seconds()}
-}
-
-func medianSeconds(took []time.Duration) float64 {
-	return slices.Sorted(slices.Values(took))[len(took)/2].Seconds()
 }

@@ -19,10 +19,10 @@ type GPUCrossover struct {
 func crossovers(rows []GPURow) (list []GPUCrossover) {
 	for _, first := range rows {
 		listed := slices.ContainsFunc(list, func(c GPUCrossover) bool { return c.Device == first.Device && c.Kernel == first.Kernel })
-		if first.Variant == "" || listed {
+		if first.Variant == "" || first.Dims != "" || listed { // shapes have no order
 			continue
 		}
-		jobs := slices.DeleteFunc(slices.Clone(rows), func(r GPURow) bool { return r.Device != first.Device || r.Kernel != first.Kernel })
+		jobs := slices.DeleteFunc(slices.Clone(rows), func(r GPURow) bool { return r.Device != first.Device || r.Kernel != first.Kernel || r.Dims != "" })
 		slices.SortFunc(jobs, func(a, b GPURow) int { return cmp.Compare(b.Size, a.Size) })
 		c := GPUCrossover{Device: first.Device, Kernel: first.Kernel}
 		for _, r := range jobs {

@@ -42,8 +42,9 @@ func (r GPURow) cells(a GPUAdapter) []gpuCell {
 		{"equal", r.Equal}, {"close", r.Close}, {"declined", r.Declined},
 		{"runs", r.Runs}, {"median_s", r.Median}, {"least_s", r.Least}, {"rate", r.Rate}, {"rate_unit", r.RateUnit},
 		{"vs_cpu", r.VsCPU}, {"vs_gonum", r.VsGonum}, {"vs_onnx", r.VsONNX},
-		{"upload_s", p.Upload}, {"compute_s", p.Compute}, {"readback_s", p.Readback}, {"other_s", p.Other}, {"timestamps", p.Timestamps},
+		{"upload_s", p.Upload}, {"compute_s", p.Compute}, {"readback_s", p.Readback}, {"other_s", p.Host}, {"timestamps", p.Timestamps},
 		{"compute_rate", p.Rate}, {"compute_gb_per_s", p.GBPS}, {"peak_gflops", a.PeakGFLOPS}, {"peak_gb_per_s", a.PeakGBPS},
 		{"vs_onnx_webgpu", r.VsProvider}, {"vs_one_core", r.VsOneCore},
+		{"dims", r.Dims}, {"p10_s", r.Spread.P10}, {"p90_s", r.Spread.P90},
 	}
 }

@@ -29,6 +29,9 @@ func (b *gpuBench) openDevices() error {
 	if len(kinds) == 0 {
 		kinds = []string{device.CPU, device.WebGPU, device.ONNX}
 	}
+	if b.Adapter != "" {
+		required = append(required, device.WebGPU)
+	}
 	if b.Browser {
 		required = append(required, Browser)
 		kinds = append(kinds, Browser)
@@ -37,7 +40,7 @@ func (b *gpuBench) openDevices() error {
 		if slices.Contains(kinds[:i], kind) || kind == Provider { // each of its jobs has its own process
 			continue
 		}
-		d, err := openDevice(b.Context, kind, b.Variant)
+		d, err := openDevice(b.Context, kind, device.Options{Tolerant: true, Variant: b.Variant, Adapter: b.Adapter})
 		switch {
 		case err == nil:
 			b.addDevice(d)
@@ -50,8 +53,7 @@ func (b *gpuBench) openDevices() error {
 	return nil
 }
 
-func openDevice(ctx context.Context, kind, variant string) (device.Device, error) {
-	options := device.Options{Tolerant: true, Variant: variant}
+func openDevice(ctx context.Context, kind string, options device.Options) (device.Device, error) {
 	switch kind {
 	case device.CPU:
 		return device.NewCPU(), nil
@@ -68,8 +70,8 @@ func openDevice(ctx context.Context, kind, variant string) (device.Device, error
 // shaderDevice is a device that runs shaders: a *device.GPU, perhaps clocked.
 type shaderDevice interface {
 	device.Device
-	Variant(kernel string) string
-	Time(kernel string, input []byte) ([]byte, device.Phases, error)
+	Variant(kernel string, input []byte) string
+	Run(device.Job) ([]byte, device.Phases, error)
 	Peaks(atLeast time.Duration) (device.Peaks, error)
 }
 
@@ -90,45 +92,28 @@ func (b *gpuBench) addDevice(d device.Device) {
 	b.table.Adapters = append(b.table.Adapters, entry)
 }
 
-// clocked is a device whose jobs are timed by a clock of its own, which runs only while it works.
+// clocked is a device whose jobs are timed by a clock of its own.
 type clocked struct {
 	*device.GPU
 	clock func() time.Duration
 }
 
-// browserAdapter counts the time of lowering a job and of running it in the page, but not that of carrying it there.
-type browserAdapter struct {
-	browser *browsergpu.Browser
-	spent   time.Duration
-}
-
+// openBrowser returns a device whose clock leaves out the time of carrying a job to the page and back.
 func openBrowser(ctx context.Context, options device.Options) (device.Device, error) {
 	browser, err := browsergpu.Open(ctx)
 	if err != nil {
 		return nil, err
 	}
-	a := &browserAdapter{browser: browser}
-	tested, err := device.NewGPU(a, options)
+	tested, err := device.NewGPU(device.NewAdapter(browserExecutor{browser}), options)
 	if err != nil {
 		return nil, err
 	}
-	return clocked{tested, func() time.Duration { return a.spent }}, nil
+	wall := wallClock()
+	return clocked{tested, func() time.Duration { return wall() - browser.Carrying }}, nil
 }
 
-func (a *browserAdapter) Info() device.Info {
-	return device.Info{Kind: Browser, Adapter: a.browser.Adapter + " in " + a.browser.Version, Software: a.browser.Software}
-}
+type browserExecutor struct{ *browsergpu.Browser }
 
-func (a *browserAdapter) Close() error { return a.browser.Close() }
-
-func (a *browserAdapter) Run(job device.Job) ([]byte, device.Phases, error) {
-	began := time.Now()
-	program, err := job.Lower()
-	if err != nil {
-		return nil, device.Phases{}, err
-	}
-	a.spent += time.Since(began)
-	output, took, err := a.browser.Run(program, job.Timed)
-	a.spent += took.Whole
-	return output, device.Phases{Upload: took.Upload, Compute: took.Compute, Readback: took.Readback, Timestamps: took.Timestamps}, err
+func (b browserExecutor) Info() device.Info {
+	return device.Info{Kind: Browser, Adapter: b.Adapter + " in " + b.Version, Software: b.Software}
 }

@@ -31,7 +31,7 @@ func gonumLibrary() library {
 }
 
 func gonumMatMul(input []byte) (peerJob, error) {
-	in, err := gpu.DecodeMatMul(input)
+	in, err := gpu.DeviceLimits.DecodeMatMul(input)
 	c := make([]float32, in.M*in.N)
 	return peerJob{
 		operation: "Sgemm",
@@ -46,7 +46,7 @@ func gonumMatMul(input []byte) (peerJob, error) {
 
 // gonumCosine selects the best k itself, since gonum has no top-k.
 func gonumCosine(input []byte) (peerJob, error) {
-	in, err := gpu.DecodeCosineTopK(input)
+	in, err := gpu.DeviceLimits.DecodeCosineTopK(input)
 	score, best := make([]float32, in.N), make([]int, 0, in.K+1)
 	return peerJob{
 		operation: "Sgemv and Sdot",

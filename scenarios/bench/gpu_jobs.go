@@ -3,6 +3,7 @@ package bench
 import (
 	"encoding/binary"
 	"fmt"
+	"iter"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -13,10 +14,32 @@ import (
 
 // gpuJob is one input that the benchmark times.
 type gpuJob struct {
-	size    int // about how many numbers or messages it has; it names the job's rows in baselines
+	size    int    // about how many numbers or messages it has; it names the job's rows in baselines
+	dims    string // the GPUShape, if it has one; it then names the rows in place of size
 	input   []byte
 	perCore bool // the CPU and the libraries are also timed on one core
 	sized   bool // it is one of sizedJobs
+}
+
+// jobs yields a kernel's jobs. It makes a shaped one only when its turn comes, since that may take 256 MiB.
+func (o GPUOptions) jobs(k gpu.Kernel) iter.Seq[gpuJob] {
+	return func(yield func(gpuJob) bool) {
+		jobs := sizedJobs(k, o.Sizes)
+		if len(o.Sizes)+len(o.Shapes) == 0 {
+			jobs = gpuJobs(k)
+		}
+		for _, job := range jobs {
+			if !yield(job) {
+				return
+			}
+		}
+		for i, shape := range o.Shapes {
+			isNew := !slices.Contains(o.Shapes[:i], shape)
+			if isNew && o.takesShapes(k.Name) && !yield(shapedJob(k.Name, shape)) {
+				return
+			}
+		}
+	}
 }
 
 // coreLimits lists, for each way in which the job is timed, whether that is on one core.
@@ -51,10 +74,7 @@ func gpuJobs(k gpu.Kernel) []gpuJob {
 	case gpu.MatMul:
 		jobs = append(jobs, gpuJob{size: 2 * side * side, input: floats(encode([]uint32{side, side, side}), 2*side*side), perCore: true})
 	case gpu.MatMulInt8:
-		input := encode([]uint32{side, side, side})
-		for range 2 * side * side {
-			input = append(input, byte(r.Uint32()))
-		}
+		input := appendBytes(encode([]uint32{side, side, side}), 2*side*side, r)
 		jobs = append(jobs, gpuJob{size: 2 * side * side, input: input, perCore: true})
 	case gpu.CosineTopK:
 		jobs = append(jobs, gpuJob{size: embeddings * dim, input: floats(encode([]uint32{embeddings, dim, 10}), (embeddings+1)*dim), perCore: true})
@@ -67,8 +87,18 @@ const embeddingSize = 384
 
 // appendFloats appends n random numbers from -1 to 1.
 func appendFloats(input []byte, n int, r *rand.Rand) []byte {
+	input = slices.Grow(input, 4*n)
 	for range n {
 		input = binary.LittleEndian.AppendUint32(input, math.Float32bits(float32(r.IntN(1<<20)-1<<19)/(1<<19)))
+	}
+	return input
+}
+
+// appendBytes appends n random bytes.
+func appendBytes(input []byte, n int, r *rand.Rand) []byte {
+	input = slices.Grow(input, n)
+	for range n {
+		input = append(input, byte(r.Uint32()))
 	}
 	return input
 }
@@ -108,10 +138,7 @@ func regularInput(k gpu.Kernel, size int) []byte {
 	case gpu.MatMul:
 		return appendFloats(square, 2*side*side, r)
 	case gpu.MatMulInt8:
-		for range 2 * side * side {
-			square = append(square, byte(r.Uint32()))
-		}
-		return square
+		return appendBytes(square, 2*side*side, r)
 	case gpu.CosineTopK:
 		dim := min(side, embeddingSize)
 		n := max(size/dim-1, 1)
@@ -127,9 +154,8 @@ func regularInput(k gpu.Kernel, size int) []byte {
 	return input
 }
 
-// shapeOf describes the dimensions of a valid input. It is empty where the job's size says it all.
-func shapeOf(kernel string, input []byte) string {
-	h, _, _ := gpu.Header(kernel, input)
+// shapeOf describes the dimensions in a valid header. It is empty where the job's size says it all.
+func shapeOf(kernel string, h []uint32) string {
 	switch kernel {
 	case gpu.MatMul, gpu.MatMulInt8:
 		return fmt.Sprintf("%d×%d by %d×%d", h[0], h[1], h[1], h[2])

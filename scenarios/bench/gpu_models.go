@@ -38,7 +38,7 @@ func (o GPUOptions) includes(kinds ...string) bool {
 func (b *gpuBench) chooseModels() (chosen []string, _ error) {
 	named := len(b.Kernels) > 0
 	wanted := where(gpu.ModelJobs(), func(job string) bool { return !named || slices.Contains(b.Kernels, job) })
-	if len(wanted) == 0 {
+	if len(wanted) == 0 || b.hasOnlyShapes() {
 		return nil, nil
 	}
 	store, err := b.modelStore()

@@ -37,7 +37,7 @@ func ortLibrary(threads int) library {
 }
 
 func ortMatMul(g *ortGraph, input []byte) (peerJob, error) {
-	in, err := gpu.DecodeMatMul(input)
+	in, err := gpu.DeviceLimits.DecodeMatMul(input)
 	c := make([]float32, in.M*in.N)
 	bind(g, &g.inputs, "a", in.A, in.M, in.K)
 	bind(g, &g.inputs, "b", in.B, in.K, in.N)
@@ -47,7 +47,7 @@ func ortMatMul(g *ortGraph, input []byte) (peerJob, error) {
 }
 
 func ortMatMulInt8(g *ortGraph, input []byte) (peerJob, error) {
-	in, err := gpu.DecodeMatMulInt8(input)
+	in, err := gpu.DeviceLimits.DecodeMatMulInt8(input)
 	c := make([]int32, in.M*in.N)
 	bind(g, &g.inputs, "a", decode[int8](in.A), in.M, in.K)
 	bind(g, &g.inputs, "b", decode[int8](in.B), in.K, in.N)
@@ -58,7 +58,7 @@ func ortMatMulInt8(g *ortGraph, input []byte) (peerJob, error) {
 
 // ortCosine uses Gemm with the vectors transposed, because MatMul is several times slower with a single column.
 func ortCosine(g *ortGraph, input []byte) (peerJob, error) {
-	in, err := gpu.DecodeCosineTopK(input)
+	in, err := gpu.DeviceLimits.DecodeCosineTopK(input)
 	scores, indexes := make([]float32, in.K), make([]int64, in.K)
 	bind(g, &g.inputs, "q", in.Query, 1, in.Dim)
 	bind(g, &g.inputs, "v", in.Vectors, in.N, in.Dim)

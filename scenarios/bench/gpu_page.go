@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/output/charts/sheet"
 )
@@ -101,12 +102,12 @@ func (t GPUTable) kernelSection(rows []GPURow, devices *styles) sheet.Section {
 // phasesFigure draws the rows of one kernel on one device.
 func (t GPUTable) phasesFigure(rows []GPURow) sheet.Figure {
 	chart := timeBySize()
-	for style, name := range []string{"upload", "compute", "readback", "other"} {
+	for style, name := range []string{"upload", "compute", "readback", "host"} {
 		line := sheet.Series{Name: name, Style: style}
 		for _, r := range rows {
 			p := r.Phases
-			median := [...]float64{p.Upload, p.Compute, p.Readback, p.Other}[style]
-			spread := [...]Spread{p.UploadSpread, p.ComputeSpread, p.ReadbackSpread, p.OtherSpread}[style]
+			median := [...]float64{p.Upload, p.Compute, p.Readback, p.Host}[style]
+			spread := [...]Spread{p.UploadSpread, p.ComputeSpread, p.ReadbackSpread, p.HostSpread}[style]
 			if median > 0 { // a coarse clock may not have advanced
 				line.Points = append(line.Points, r.point(median, spread))
 			}
@@ -114,6 +115,10 @@ func (t GPUTable) phasesFigure(rows []GPURow) sheet.Figure {
 		chart.Series = append(chart.Series, line)
 	}
 	r := rows[0]
-	caption := fmt.Sprintf("%s, shader variant %s. These runs wait after each phase; other is the rest, on the host.", r.Adapter, r.Variant)
+	var variants []string
+	for _, ofVariant := range groupBy(rows, func(r GPURow) string { return r.Variant }) {
+		variants = append(variants, ofVariant[0].Variant)
+	}
+	caption := fmt.Sprintf("%s, shader variant %s. Host is validating, copying and encoding.", r.Adapter, strings.Join(variants, " or "))
 	return sheet.Figure{Title: "Phases on " + r.label(), Caption: caption, Chart: chart}
 }

@@ -29,11 +29,11 @@ type peerJob struct {
 	release   func()                      // may be nil
 }
 
-// closeProducts allows for the rounding of up to 1,024 products, each of a magnitude of at most 4.
+// closeProducts allows for the rounding of random products of a magnitude of at most 4, whose error grows with their sum.
 func closeProducts(got, want []byte) bool {
 	w := decode[float32](want)
 	for i, v := range decode[float32](got) {
-		if !(math.Abs(float64(v-w[i])) <= 1e-3) {
+		if !(math.Abs(float64(v-w[i])) <= 2e-3+1e-5*math.Abs(float64(v))) {
 			return false
 		}
 	}

@@ -2,29 +2,29 @@ package bench
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 )
 
-// GPUPhases says where the time of a job goes on a device that runs shaders. Each time is a median. The runs wait after
-// every phase, so the four may add up to more than the row's time.
+// GPUPhases says where the time of a job goes on a device that runs shaders. Each time is a median, and each is
+// measured by itself, so the four need not add up to the row's time. See device.Phases.
 type GPUPhases struct {
 	Runs       int     `json:"runs"`
 	Upload     float64 `json:"upload_s"`
 	Compute    float64 `json:"compute_s"`
 	Readback   float64 `json:"readback_s"`
-	Other      float64 `json:"other_s"`              // validating, lowering, encoding, and the pipe to the worker
+	Host       float64 `json:"other_s"`              // validating, lowering, encoding, and copying in the host's memory
 	Timestamps bool    `json:"timestamps,omitempty"` // Compute is from timestamp queries, and not the wait for the pass
 
 	UploadSpread   Spread `json:"upload_spread,omitzero"`
 	ComputeSpread  Spread `json:"compute_spread,omitzero"`
 	ReadbackSpread Spread `json:"readback_spread,omitzero"`
-	OtherSpread    Spread `json:"other_spread,omitzero"`
+	HostSpread     Spread `json:"other_spread,omitzero"`
 
 	Rate         float64 `json:"rate,omitempty"`               // of the compute phase, in the row's RateUnit
 	OfArithmetic float64 `json:"of_peak_arithmetic,omitempty"` // Rate as a share of the adapter's peak, for kernels of multiply-adds
@@ -32,38 +32,67 @@ type GPUPhases struct {
 	OfBandwidth  float64 `json:"of_peak_bandwidth,omitempty"`  // GBPS as a share of the adapter's peak
 }
 
-// timePhases repeats a job whose output must be want. The clock is as for GPURow.time.
-func (b *gpuBench) timePhases(d shaderDevice, clock func() time.Duration, kernel string, input, want []byte) (GPUPhases, error) {
-	if clock == nil {
-		clock = wallClock()
+// shaderJobs returns the job of an input and, if its kernel has an operand, the same job with that operand kept.
+func shaderJobs(k gpu.Kernel, input []byte) ([]device.Job, error) {
+	jobs := []device.Job{{Kernel: k.Name, Input: input}}
+	in, err := k.Parse(input)
+	if err != nil || in.Operand == nil {
+		return jobs, err
 	}
-	var upload, compute, readback, other []time.Duration
-	timestamps := true
-	warmUps, err := repeatJob(b.Least, func() (time.Duration, error) {
-		start := clock()
-		got, p, err := d.Time(kernel, input)
-		whole := clock() - start
-		if err == nil && !bytes.Equal(got, want) {
-			err = errors.New("two runs of one job gave different outputs")
+	operand, err := device.NewOperand(k.Name, in.Operand)
+	return append(jobs, device.Job{Kernel: k.Name, Input: input[:len(input)-len(in.Operand)], Operand: operand}), err
+}
+
+// timeShaders sets a row's time and phases, and returns the job's output.
+func (b *gpuBench) timeShaders(row *GPURow, d shaderDevice, job device.Job) (got []byte, err error) {
+	run := func() (err error) { got, _, err = d.Run(job); return err }
+	if job.Operand != nil {
+		row.Device += kept
+		if err := run(); err != nil { // a slow job has no warm-up, which would upload the operand
+			return nil, err
 		}
+	}
+	row.Variant = d.Variant(job.Kernel, job.Input)
+	own, _ := d.(clocked)
+	if err := row.time(b.Least, false, own.clock, run); err != nil {
+		return nil, err
+	}
+	row.Phases, err = b.timePhases(d, job, got)
+	return got, err
+}
+
+// timePhases repeats a job whose output must be want.
+func (b *gpuBench) timePhases(d shaderDevice, job device.Job, want []byte) (GPUPhases, error) {
+	var host, upload, compute, readback []time.Duration
+	timestamps := true
+	job.Timed = true
+	warmUps, err := repeatJob(b.Least, func() (time.Duration, error) {
+		got, p, err := d.Run(job)
+		if err == nil && !bytes.Equal(got, want) {
+			err = errUnsteady
+		}
+		host = append(host, p.Host)
 		upload = append(upload, p.Upload)
 		compute = append(compute, p.Compute)
 		readback = append(readback, p.Readback)
-		other = append(other, max(whole-p.Upload-p.Compute-p.Readback, 0))
 		timestamps = timestamps && p.Timestamps
-		return whole, err
+		return p.Host + p.Upload + p.Compute + p.Readback, err
 	})
 	if err != nil {
 		return GPUPhases{}, err
 	}
-	return GPUPhases{
-		Runs: len(upload) - warmUps, Timestamps: timestamps,
-		Upload: medianSeconds(upload[warmUps:]), Compute: medianSeconds(compute[warmUps:]),
-		Readback: medianSeconds(readback[warmUps:]), Other: medianSeconds(other[warmUps:]),
-		UploadSpread: spreadOf(upload[warmUps:]), ComputeSpread: spreadOf(compute[warmUps:]),
-		ReadbackSpread: spreadOf(readback[warmUps:]), OtherSpread: spreadOf(other[warmUps:]),
-	}, nil
+	p := GPUPhases{Runs: len(upload) - warmUps, Timestamps: timestamps}
+	summary := func(took []time.Duration) (float64, Spread) {
+		return medianSeconds(took[warmUps:]), spreadOf(took[warmUps:])
+	}
+	p.Host, p.HostSpread = summary(host)
+	p.Upload, p.UploadSpread = summary(upload)
+	p.Compute, p.ComputeSpread = summary(compute)
+	p.Readback, p.ReadbackSpread = summary(readback)
+	return p, nil
 }
+
+const errUnsteady = mismatch("two runs of one job gave different outputs")
 
 // shareOf returns 0 for a peak that was not measured.
 func shareOf(rate, peak float64) float64 {
@@ -75,13 +104,25 @@ func shareOf(rate, peak float64) float64 {
 
 // writePhases writes a kernel's phases and its crossover, for each device that runs shaders.
 func (t GPUTable) writePhases(b *strings.Builder, kernel string) {
-	const columns = "%11s %9s %9s %9s %9s %9s %8s %9s %8s %9s\n"
+	const times, rates = "%18s  %-13s %15s %15s %15s %15s\n", "%18s  %13s %8s %9s %8s %9s\n"
 	for _, a := range t.Adapters {
-		rows := slices.DeleteFunc(slices.Clone(t.Rows), func(r GPURow) bool { return r.Device != a.Device || r.Kernel != kernel })
+		rows := where(t.Rows, func(r GPURow) bool { return r.hardware() == a.Device && r.Kernel == kernel })
 		if len(rows) == 0 {
 			continue
 		}
-		fmt.Fprintf(b, "  %s, variant %s: the phases in ms, and the rates of the compute phase\n", a.Device, rows[0].Variant)
+		label := func(r GPURow) string {
+			if r.isKept() {
+				return "kept"
+			}
+			return r.jobName()
+		}
+		fmt.Fprintf(b, "  %s: the phases in ms\n", a.Device)
+		fmt.Fprintf(b, times, "size", "variant", "host     ", "upload     ", "compute     ", "readback     ")
+		for _, r := range rows {
+			p := r.Phases
+			fmt.Fprintf(b, times, label(r), r.Variant, withSpread(p.Host, p.HostSpread), withSpread(p.Upload, p.UploadSpread),
+				withSpread(p.Compute, p.ComputeSpread), withSpread(p.Readback, p.ReadbackSpread))
+		}
 		unit, ofPeak := rows[0].RateUnit, "of peak"
 		if rows[0].Phases.OfArithmetic == 0 {
 			ofPeak = ""
@@ -89,18 +130,18 @@ func (t GPUTable) writePhases(b *strings.Builder, kernel string) {
 		if unit == "GB/s" { // it has a column of its own
 			unit = ""
 		}
-		fmt.Fprintf(b, columns, "size", "upload", "compute", "readback", "other", unit, ofPeak, "GB/s", "of peak", "vs cpu")
+		fmt.Fprintf(b, "  %s: the rates of the compute phase, and the speed of the whole job\n", a.Device)
+		fmt.Fprintf(b, rates, "size", unit, ofPeak, "GB/s", "of peak", "vs cpu")
 		for _, r := range rows {
 			p := r.Phases
 			rate := ""
 			if unit != "" {
 				rate = significant(p.Rate)
 			}
-			fmt.Fprintf(b, columns, fmt.Sprint(r.Size), significant(1e3*p.Upload), significant(1e3*p.Compute), significant(1e3*p.Readback),
-				significant(1e3*p.Other), rate, percentOfPeak(p.OfArithmetic), significant(p.GBPS), percentOfPeak(p.OfBandwidth), speedRatio(r.VsCPU))
+			fmt.Fprintf(b, rates, label(r), rate, percentOfPeak(p.OfArithmetic), significant(p.GBPS), percentOfPeak(p.OfBandwidth), speedRatio(r.VsCPU))
 		}
 		for _, c := range t.Crossovers {
-			if c.Device == a.Device && c.Kernel == kernel {
+			if strings.TrimSuffix(c.Device, kept) == a.Device && c.Kernel == kernel {
 				writeWrapped(b, "  ", c.String())
 			}
 		}

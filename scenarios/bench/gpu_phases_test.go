@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/csv"
 	"encoding/json"
+	"errors"
 	"math"
 	"reflect"
 	"slices"
@@ -17,15 +18,21 @@ import (
 )
 
 // fixedPhases is a GPU that computes on the CPU, and reports the same phases for every job.
-type fixedPhases struct{ device.Device }
+type fixedPhases struct {
+	device.Device
+	last []byte
+}
 
 func (fixedPhases) Info() device.Info { return device.Info{Kind: device.WebGPU, Adapter: "stand-in"} }
 
-func (fixedPhases) Variant(string) string { return gpu.TiledGuarded }
+func (fixedPhases) Variant(string, []byte) string { return gpu.Tiled + gpu.Guarded }
 
-func (f fixedPhases) Time(kernel string, input []byte) ([]byte, device.Phases, error) {
-	out, err := f.Do(kernel, input)
-	return out, device.Phases{Upload: 3 * time.Microsecond, Compute: 2 * time.Microsecond, Readback: time.Microsecond}, err
+// Run returns the first job's output for the same job with its operand kept.
+func (f *fixedPhases) Run(job device.Job) (_ []byte, _ device.Phases, err error) {
+	if job.Operand == nil {
+		f.last, err = f.Do(job.Kernel, job.Input)
+	}
+	return f.last, device.Phases{Host: 4 * time.Microsecond, Upload: 3 * time.Microsecond, Compute: 2 * time.Microsecond, Readback: time.Microsecond}, err
 }
 
 func (fixedPhases) Peaks(time.Duration) (device.Peaks, error) {
@@ -34,7 +41,7 @@ func (fixedPhases) Peaks(time.Duration) (device.Peaks, error) {
 
 func TestGPUPhasesAndTheirRates(t *testing.T) {
 	b := &gpuBench{GPUOptions: GPUOptions{Least: time.Nanosecond, Devices: []string{device.WebGPU}}}
-	b.addDevice(fixedPhases{device.NewCPU()})
+	b.addDevice(&fixedPhases{Device: device.NewCPU()})
 	for _, name := range []string{gpu.MatMul, gpu.PrefixSum} {
 		k, _ := gpu.Find(name)
 		err := b.run(k, sizedJobs(k, []int{200})[0])
@@ -48,17 +55,17 @@ func TestGPUPhasesAndTheirRates(t *testing.T) {
 	// A product of 10×10 by 10×10 has 2,000 operations, and 1,212 bytes of input and output.
 	row := table.Rows[0]
 	p := row.Phases
-	got := []float64{1e6 * p.Upload, 1e6 * p.Compute, 1e6 * p.Readback, p.Rate, p.OfArithmetic, p.GBPS, p.OfBandwidth}
-	want := []float64{3, 2, 1, 1, 0.1, 0.606, 0.101}
+	got := []float64{1e6 * p.Host, 1e6 * p.Upload, 1e6 * p.Compute, 1e6 * p.Readback, p.Rate, p.OfArithmetic, p.GBPS, p.OfBandwidth}
+	want := []float64{4, 3, 2, 1, 1, 0.1, 0.606, 0.101}
 	if !slices.EqualFunc(got, want, func(a, b float64) bool { return math.Abs(a-b) < 1e-9 }) {
 		t.Errorf("want %v, got %v", want, got)
 	}
-	if len(table.Rows) != 2 || row.VsCPU <= 0 || row.Variant != gpu.TiledGuarded || table.Rows[1].Phases.OfArithmetic != 0 {
+	if len(table.Rows) != 3 || row.VsCPU <= 0 || table.Rows[1].Device != "webgpu-kept" || table.Rows[2].Phases.OfArithmetic != 0 {
 		t.Errorf("rows: %+v", table.Rows)
 	}
 
 	text := table.String()
-	for _, want := range []string{"webgpu, variant tiled-guarded", "10.0%", "beats the CPU", "peaks at 10.0 GFLOP/s", "6.00 GB/s", "webgpu is exact"} {
+	for _, want := range []string{"kept  tiled-guarded", "10.0%", "beats the CPU", "peaks at 10.0 GFLOP/s", "6.00 GB/s", "webgpu is exact"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the table lacks %q:\n%s", want, text)
 		}
@@ -71,8 +78,8 @@ func TestGPUPhasesAndTheirRates(t *testing.T) {
 	}
 	file, _ = table.CSV()
 	lines, err := csv.NewReader(bytes.NewReader(file)).ReadAll()
-	if err != nil || len(lines) != 3 {
-		t.Fatalf("want a header and two lines (error: %v):\n%s", err, file)
+	if err != nil || len(lines) != 4 {
+		t.Fatalf("want a header and three lines (error: %v):\n%s", err, file)
 	}
 	for column, want := range map[string]string{"kernel": gpu.MatMul, "size": "200", "compute_s": "2e-06", "peak_gflops": "10", "vs_gonum": "", "equal": "true"} {
 		if got := lines[1][slices.Index(lines[0], column)]; got != want {
@@ -84,6 +91,9 @@ func TestGPUPhasesAndTheirRates(t *testing.T) {
 	text = table.String()
 	if !strings.Contains(text, "webgpu is NOT exact") {
 		t.Errorf("a row that differs leaves the device exact:\n%s", text)
+	}
+	if err := table.differences(); !errors.Is(err, ErrMismatch) || !strings.HasSuffix(err.Error(), "matmul.f32 of 200 on webgpu") {
+		t.Errorf("want an ErrMismatch that names the row, got %v", err)
 	}
 	for line := range strings.Lines(text) {
 		if utf8.RuneCountInString(line) > 101 {

@@ -40,6 +40,8 @@ func (b *gpuBench) hasProvider() bool {
 	var err error
 	p.adapter, err = engine.Adapter(p.options)
 	switch {
+	case err == nil && !b.isDefaultAdapter():
+		b.skip("%s is not timed, since it cannot be given another adapter than %s", Provider, p.adapter.Adapter)
 	case b.namesProvider(): // its Vulkan client is another, and may have an adapter all the same
 		p.usable = true
 	case err != nil:
@@ -50,6 +52,16 @@ func (b *gpuBench) hasProvider() bool {
 		p.usable = true
 	}
 	return p.usable
+}
+
+// isDefaultAdapter reports whether the options leave the adapter as it is, or name that one.
+func (b *gpuBench) isDefaultAdapter() bool {
+	if b.Adapter == "" {
+		return true
+	}
+	adapters, _ := device.Adapters(b.provider.options.Device) // without any, the name is not found
+	i, err := device.FindAdapter(adapters, b.Adapter)
+	return err == nil && i == 0
 }
 
 // providerFailed returns the error if the user named the provider or interrupted it. Otherwise it notes it in the table.

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -13,7 +14,7 @@ import (
 
 // GPURow is one kernel on one device, or in one library, at one size.
 type GPURow struct {
-	Device  string  `json:"device"` // it ends in -1core if the row is limited to one core and holds CPU time
+	Device  string  `json:"device"` // it ends in -1core if the row is limited to one core and holds CPU time, and in -kept if the operand was there
 	Adapter string  `json:"adapter"`
 	Kernel  string  `json:"kernel"`
 	Size    int     `json:"size"` // numbers, or messages, texts or tokens
@@ -26,6 +27,7 @@ type GPURow struct {
 
 	Spread Spread `json:"spread,omitzero"`
 
+	Dims      string  `json:"dims,omitempty"`      // the job's GPUShape, if it is one of GPUOptions.Shapes
 	Shape     string  `json:"shape,omitempty"`     // the input's dimensions, in words
 	Backend   string  `json:"backend,omitempty"`   // such as AVX2 or Vulkan
 	Software  bool    `json:"software,omitempty"`  // the adapter is a software renderer
@@ -55,6 +57,23 @@ type Spread struct {
 }
 
 func (r GPURow) single() bool { return strings.HasSuffix(r.Device, oneCore) }
+
+func (r GPURow) isKept() bool { return strings.HasSuffix(r.Device, kept) }
+
+// hardware returns the kind of a row's device.
+func (r GPURow) hardware() string { return strings.TrimSuffix(r.Device, kept) }
+
+// jobName tells apart the jobs of a kernel.
+func (r GPURow) jobName() string { return cmp.Or(r.Dims, fmt.Sprint(r.Size)) }
+
+// withSpread formats a median in milliseconds, followed by half of the distance between its percentiles as a share of it.
+func withSpread(median float64, s Spread) string {
+	share := ""
+	if s.P90 > s.P10 && median > 0 { // one run has no spread
+		share = fmt.Sprintf("±%.0f%%", min(50*(s.P90-s.P10)/median, 999))
+	}
+	return fmt.Sprintf("%s %-5s", significant(1e3*median), share)
+}
 
 // GPUTable is one run of the benchmark.
 type GPUTable struct {
@@ -87,7 +106,7 @@ type GPUAdapter struct {
 // adapter returns the entry of a device, or the zero value.
 func (t GPUTable) adapter(kind string) GPUAdapter {
 	for _, a := range t.Adapters {
-		if a.Device == kind {
+		if a.Device == strings.TrimSuffix(kind, kept) {
 			return a
 		}
 	}
@@ -110,7 +129,7 @@ func (t GPUTable) whyExcluded() (text string) {
 // String formats the table in at most 100 columns, with a block for each job.
 func (t GPUTable) String() string {
 	var b strings.Builder
-	const columns = "%-16s %10s %10s %5s %8s %-7s %9s %9s  %s\n"
+	const columns = "%-16s %15s %10s %5s %8s %-7s %9s %9s  %s\n"
 	line := func(r GPURow, unequal string) {
 		bits := "equal"
 		if r.Close {
@@ -118,21 +137,21 @@ func (t GPUTable) String() string {
 		} else if !r.Equal {
 			bits = unequal
 		}
-		fmt.Fprintf(&b, columns, "    "+r.Device, significant(1e3*r.Median), significant(1e3*r.Least), fmt.Sprint(r.Runs),
+		fmt.Fprintf(&b, columns, "    "+r.Device, withSpread(r.Median, r.Spread), significant(1e3*r.Least), fmt.Sprint(r.Runs),
 			significant(r.Rate), r.RateUnit, speedRatio(r.VsGonum), speedRatio(r.VsONNX), bits)
 	}
 	kernelRows := where(t.Rows, func(r GPURow) bool { return !r.ofModel() })
 	for rest, kernel := kernelRows, ""; len(rest) > 0; {
 		job := rest[0]
-		ofJob := func(r GPURow) bool { return r.Kernel == job.Kernel && r.Size == job.Size }
+		ofJob := func(r GPURow) bool { return r.Kernel == job.Kernel && r.jobName() == job.jobName() }
 		if job.Kernel != kernel {
 			if kernel != "" {
 				b.WriteString("\n")
 			}
 			kernel = job.Kernel
-			fmt.Fprintf(&b, columns, kernel, "median ms", "min ms", "runs", "rate", "", "vs gonum", "vs onnx", "bits")
+			fmt.Fprintf(&b, columns, kernel, "median ms      ", "min ms", "runs", "rate", "", "vs gonum", "vs onnx", "bits")
 		}
-		fmt.Fprintf(&b, "  %s\n", strings.TrimSuffix(fmt.Sprintf("size %d: %s", job.Size, job.Shape), ": "))
+		fmt.Fprintf(&b, "  %s\n", strings.TrimSuffix(fmt.Sprintf("size %s: %s", job.jobName(), job.Shape), ": "))
 		for ; len(rest) > 0 && ofJob(rest[0]); rest = rest[1:] {
 			line(rest[0], "DIFFER")
 		}
@@ -183,13 +202,13 @@ func (t GPUTable) verdicts() (lines []string) {
 		} else {
 			lines = append(lines, fmt.Sprintf("%s peaks at %s GFLOP/s of f32 arithmetic and %s GB/s of memory bandwidth", a.Device, significant(a.PeakGFLOPS), significant(a.PeakGBPS)))
 		}
-		unequal := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.Device == a.Device && !r.Equal })
+		unequal := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.hardware() == a.Device && !r.Equal })
 		switch {
 		case !a.Exact:
 			lines = append(lines, a.Device+" is NOT exact, so a run computes the floating-point kernels on the CPU; self-test: "+a.SelfTest)
 		case unequal >= 0:
 			r := t.Rows[unequal]
-			lines = append(lines, fmt.Sprintf("%s is NOT exact: it passed the self-test, but %s differs from the reference at size %d; do not use it for runs", a.Device, r.Kernel, r.Size))
+			lines = append(lines, fmt.Sprintf("%s is NOT exact: it passed the self-test, but %s differs from the reference at size %s; do not use it for runs", a.Device, r.Kernel, r.jobName()))
 		default:
 			lines = append(lines, a.Device+" is exact: the self-test and all of its rows have the reference's bits")
 		}
@@ -206,7 +225,7 @@ func (t GPUTable) notes() (notes []string) {
 	}
 	all := slices.Concat(t.Rows, t.Peers)
 	for _, r := range all {
-		if r.Adapter == "" || r.single() {
+		if r.Adapter == "" || r.single() || r.isKept() {
 			continue
 		}
 		note := r.Device + ": " + r.Adapter
@@ -227,13 +246,26 @@ func (t GPUTable) notes() (notes []string) {
 		}
 	}
 	for _, r := range t.Rows {
-		if r.Phases.Timestamps {
-			add(r.Device + ": the compute phase is from timestamp queries")
+		switch {
+		case r.Phases.Runs == 0:
+		case !r.Phases.Timestamps:
+			add(r.hardware() + ": the phases on the device are timed by waiting for each, which adds its latency")
+		case r.hardware() == Browser:
+			add("browser: the compute phase is from timestamps; upload and readback are timed by waiting")
+		default:
+			add(r.hardware() + ": upload, compute and readback are from the device's timestamps")
+		}
+		if r.isKept() {
+			add("kept rows find the operand on the device: a product's right factor, or the vectors of cosine.topk")
+		}
+		if isProduct(r.Kernel) && r.Work > maxReferenceWork {
+			add("a product larger than a task's is compared with the CPU device, and a sample of it with the reference")
 		}
 	}
 	if len(t.Adapters) > 0 {
-		add("phases are timed in runs of their own, which wait after each; other is the rest, on the host")
+		add("phases have runs of their own; host is validating, copying and encoding; waking up is in none")
 	}
+	add("± is half of the distance from the 10th to the 90th percentile of the runs")
 	for _, kind := range t.Missing {
 		add(kind + ": not available; lgos-sim devices says why")
 	}

@@ -111,6 +111,9 @@ func (t *GPUTable) measures() (out []results.Measure) {
 		if r.Sized { // another input than the customary one of that size
 			name = fmt.Sprintf("%s/size %d/%s/", r.Kernel, r.Size, r.Device)
 		}
+		if r.Dims != "" {
+			name = fmt.Sprintf("%s/%s/%s/", r.Kernel, r.Dims, r.Device)
+		}
 		if r.Equal {
 			equal = 1
 		}

@@ -170,8 +170,8 @@ func twoSizes() (t GPUTable) {
 			GPURow{Device: "cpu", Kernel: "matmul.f32", Size: size, Median: s, Spread: around(s), Equal: true},
 			GPURow{Device: "cpu" + oneCore, Kernel: "matmul.f32", Size: size, Median: 1, Equal: true},
 			GPURow{Device: "webgpu", Adapter: "Acme <9>", Software: true, Kernel: "matmul.f32", Size: size, Median: 10 * s, Spread: around(10 * s), Phases: GPUPhases{
-				Runs: 3, Upload: s, Compute: 2 * s, Readback: 3 * s, Other: 4 * s,
-				UploadSpread: around(s), ComputeSpread: around(2 * s), ReadbackSpread: around(3 * s), OtherSpread: around(4 * s),
+				Runs: 3, Upload: s, Compute: 2 * s, Readback: 3 * s, Host: 4 * s,
+				UploadSpread: around(s), ComputeSpread: around(2 * s), ReadbackSpread: around(3 * s), HostSpread: around(4 * s),
 			}})
 	}
 	return t
@@ -290,7 +290,7 @@ func otherTables() (Table, CRDTTable, ScaleTable) {
 		CRDTTable{Rows: []CRDTRow{{What: "typing", Of: "blog", Count: 10, Ours: 300, Unit: "ns", Peers: map[string]float64{yjs: 9000}}}}, scale
 }
 
-func TestOtherPages(t *testing.T) {
+func TestHostPages(t *testing.T) {
 	engine, crdt, scale := otherTables()
 	rates := pageOf(t, engine).chart("Load jitter")
 	rates.hasDot(0, at(4.5, 0))

@@ -55,7 +55,7 @@ func runBenchmark(ctx context.Context, binary, benchmark string, args []string, 
 	b, err := os.ReadFile(file)
 	switch {
 	case failure != nil && err == nil && c.ProcessState.ExitCode() == 1: // only a mismatch fails with a table
-		return nil, fmt.Errorf("%w\n%s", ErrMismatch, bytes.TrimSpace(output.Bytes()))
+		return nil, mismatch(fmt.Sprintf("a round had a wrong result\n%s", bytes.TrimSpace(output.Bytes())))
 	case failure != nil:
 		return nil, fmt.Errorf("%w\n%s", failure, bytes.TrimSpace(output.Bytes()))
 	case errors.Is(err, os.ErrNotExist):

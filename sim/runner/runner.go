@@ -4,7 +4,10 @@ package runner
 
 import (
 	"bytes"
+	"cmp"
+	"errors"
 	"fmt"
+	"hash/maphash"
 	"slices"
 	"sync"
 
@@ -15,7 +18,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// MaxRemembered is the size limit of a runner's result cache, in bytes of inputs and outputs. Beyond it the oldest
+// MaxRemembered is the size limit of a runner's result cache, in estimated bytes. Beyond it the oldest
 // results are evicted, and recomputed if requested again.
 const MaxRemembered = 256 << 20
 
@@ -34,11 +37,25 @@ type Runner struct {
 	limit    int
 
 	lock        sync.Mutex
-	cache       map[string]*result // keyed by kernel name, a zero byte, and the whole input
-	order       []string           // keys of cache, oldest first
-	cachedBytes int                // estimated size of cache
+	cache       map[jobKey]*result
+	order       []jobKey // keys of cache, oldest first
+	cachedBytes int      // estimated size of cache
 	stats       Stats
 	setupErr    error // see Err
+}
+
+// jobKey stands for a job without a copy of its input, which would take longer than a GPU needs for most jobs. The seeds of
+// the two hashes are secret, so no input can be made to collide, and two collide by chance at odds of about 2^-128.
+type jobKey struct {
+	kernel string
+	length int
+	hashes [2]uint64
+}
+
+var keySeeds = [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()}
+
+func keyOf(job *step.Run) jobKey {
+	return jobKey{job.Kernel, len(job.Input), [2]uint64{maphash.Bytes(keySeeds[0], job.Input), maphash.Bytes(keySeeds[1], job.Input)}}
 }
 
 // result is a cache entry. The first caller of once computes it.
@@ -60,7 +77,7 @@ type Stats struct {
 
 // New returns a runner that uses d. The caller remains responsible for closing d.
 func New(d device.Device) *Runner {
-	return &Runner{Infer: infer, device: d, fallback: device.NewCPU(), limit: MaxRemembered, cache: map[string]*result{}}
+	return &Runner{Infer: infer, device: d, fallback: device.NewCPU(), limit: MaxRemembered, cache: map[jobKey]*result{}}
 }
 
 // Do computes a job. An error means invalid input, is the same on every device, and comes with zero work, unless Err
@@ -89,9 +106,11 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
 		return nil, 0, true, &gpu.InputError{Kernel: job.Kernel, What: "there is no such kernel"}
 	}
-	work, err = k.Work(job.Input)
-	if err == nil && !bytes.Equal(job.Model, k.Model) { // the job's copy is only checked: the device loaded the model once for all hosts
-		err = &gpu.InputError{Kernel: job.Kernel, What: "the job does not bring its model"}
+	in, err := k.Parse(job.Input) // the device checks the elements
+	// The job's copy of the model is only checked: the device loaded the model once for all hosts.
+	if err == nil && !bytes.Equal(job.Model, k.Model) {
+		_, invalid := k.Work(job.Input)
+		err = cmp.Or[error](invalid, &gpu.InputError{Kernel: job.Kernel, What: "the job does not bring its model"})
 	}
 	if err != nil {
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
@@ -100,13 +119,17 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 	res := r.entry(job)
 	rounds := k.Floats && r.device.Info().Inexact
 	mayRound := rounds && MayRound(job.Kernel, job.Input)
-	res.once.Do(func() { res.out, res.err = r.compute(job.Kernel, job.Input, rounds && !mayRound) })
-	return res.out, work, k.Compare.Name == gpu.Exact().Name && !mayRound, res.err
+	res.once.Do(func() { res.out, res.err = r.compute(k, job.Input, rounds && !mayRound) })
+	if _, isInvalid := errors.AsType[*gpu.InputError](res.err); isInvalid {
+		r.count(func(s *Stats) { s.Refused++ })
+		return nil, 0, true, res.err
+	}
+	return res.out, in.Work, k.Compare.Name == gpu.Exact().Name && !mayRound, res.err
 }
 
 // entry returns a job's cache entry, creating it if necessary.
 func (r *Runner) entry(job *step.Run) *result {
-	key := job.Kernel + "\x00" + string(job.Input)
+	key := keyOf(job)
 	r.lock.Lock()
 	defer r.lock.Unlock()
 	r.stats.Asked++
@@ -127,12 +150,13 @@ func (r *Runner) entry(job *step.Run) *result {
 	return res
 }
 
-// entrySize estimates the memory of a cache entry: the key, and an output of similar length.
-func entrySize(key string) int { return 2*len(key) + 200 }
+// entrySize estimates the memory of a cache entry, generously: an output is seldom much longer than its input.
+func entrySize(key jobKey) int { return 2*key.length + 200 }
 
 // compute runs a job on the device and falls back to the CPU, so that a GPU failure cannot change the simulation. It also
 // falls back if the device's rounding is unfit for the job.
-func (r *Runner) compute(kernel string, input []byte, unfit bool) ([]byte, error) {
+func (r *Runner) compute(k gpu.Kernel, input []byte, unfit bool) ([]byte, error) {
+	kernel := k.Name
 	var deviceErr error
 	switch {
 	case !r.device.Has(kernel):
@@ -145,6 +169,9 @@ func (r *Runner) compute(kernel string, input []byte, unfit bool) ([]byte, error
 			return out, nil
 		}
 		deviceErr = err
+	}
+	if _, invalid := k.Work(input); invalid != nil { // its text enters the digest, so no device has a say in it
+		return nil, invalid
 	}
 	r.count(func(s *Stats) {
 		s.FellBack++

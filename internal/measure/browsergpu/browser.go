@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/run/submission"
 )
 
 // EnvVar names the browser's program, if it is not one of the usual ones.
@@ -23,11 +23,13 @@ const EnvVar = "LGOS_CHROMIUM"
 // timeout limits the browser's start, and each program.
 const timeout = 2 * time.Minute
 
-// Browser is a running Chromium with a WebGPU adapter. It runs one program at a time.
+// Browser is a running Chromium with a WebGPU adapter. It is a submission.Executor.
 type Browser struct {
 	Adapter  string // its vendor and architecture, which is all that a page may know
 	Software bool   // it computes on the CPU
 	Version  string // the product in the browser's user agent, such as HeadlessChrome/156.0.0.0
+	// Carrying is the time so far that submissions took on their way to the page and back, which a tab would not need.
+	Carrying time.Duration
 
 	ctx    context.Context
 	stop   context.CancelFunc // ends the process
@@ -140,25 +142,27 @@ func flags(folder string) []string {
 	return list
 }
 
-// Times are what the page measured of a program.
-type Times struct {
-	Whole                     time.Duration // from before the upload until the result has been read
-	Upload, Compute, Readback time.Duration // zero unless the program was timed
-	Timestamps                bool          // Compute is from timestamp queries, and not the wait for the pass
-}
-
-// Run returns a program's output. If timed is set, the page waits between the phases to measure them.
-func (b *Browser) Run(p *gpu.Program, timed bool) (output []byte, took Times, err error) {
+// Execute implements submission.Executor.
+func (b *Browser) Execute(s *submission.Submission) (submission.Phases, error) {
 	if b.broken != nil {
-		return nil, took, b.broken
+		return submission.Phases{}, b.broken
 	}
-	message, err := encode(p, timed)
+	message, err := encode(s)
 	if err != nil {
-		return nil, took, err
+		return submission.Phases{}, err
 	}
+	began := time.Now()
 	b.server.programs <- message
 	r, err := b.await()
-	return r.output, r.times(), err
+	b.Carrying += time.Since(began) - time.Duration(r.Milliseconds*float64(time.Millisecond))
+	if err != nil {
+		return submission.Phases{}, err
+	}
+	if len(r.output) != s.ReadSize {
+		return submission.Phases{}, fmt.Errorf("the page read %d bytes, not %d", len(r.output), s.ReadSize)
+	}
+	s.Deliver(r.output)
+	return r.Phases, nil
 }
 
 // await returns the page's next report.

@@ -1,7 +1,6 @@
 package browsergpu
 
 import (
-	"cmp"
 	"crypto/rand"
 	_ "embed"
 	"encoding/binary"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/run/submission"
 )
 
 // page holds the bundle of node/browser/jobs/bench.ts. TestPageIsCurrent writes it.
@@ -21,7 +21,7 @@ import (
 var page []byte
 
 // maxOutput is above the output of every kernel.
-const maxOutput = 2 * gpu.MaxInput
+const maxOutput = 2 * gpu.MaxBuffer
 
 // server gives the page a program in answer to each report.
 type server struct {
@@ -80,66 +80,28 @@ func (s *server) exchange(w http.ResponseWriter, request *http.Request) {
 }
 
 // encode is the inverse of decode in node/browser/jobs/bench.ts.
-func encode(p *gpu.Program, timed bool) ([]byte, error) {
-	type buffer struct {
-		Length int `json:"length"`
-		Size   int `json:"size"`
-	}
-	type pass struct {
-		Entry  string    `json:"entry"`
-		Bind   []int     `json:"bind"`
-		Groups [3]uint32 `json:"groups"`
-	}
-	header := struct {
-		Source  string   `json:"source"`
-		Buffers []buffer `json:"buffers"`
-		Passes  []pass   `json:"passes"`
-		Output  int      `json:"output"`
-		Size    int      `json:"size"`
-		Timed   bool     `json:"timed"`
-	}{Source: cmp.Or(p.UniformSource, p.Source), Passes: []pass{}, Output: p.Output, Size: p.Size, Timed: timed}
-	for _, b := range p.Buffers {
-		header.Buffers = append(header.Buffers, buffer{len(b.Data), b.Size})
-	}
-	for _, x := range p.Passes {
-		header.Passes = append(header.Passes, pass(x))
-	}
-	text, err := json.Marshal(header)
+func encode(s *submission.Submission) ([]byte, error) {
+	text, err := json.Marshal(s.Commands)
 	if err != nil {
-		return nil, fmt.Errorf("encoding a program: %w", err)
+		return nil, fmt.Errorf("encoding a submission: %w", err)
 	}
-	message := append(binary.LittleEndian.AppendUint32(nil, uint32(len(text))), text...)
-	for _, b := range p.Buffers {
-		message = append(message, b.Data...)
-	}
+	message := make([]byte, 4+len(text)+s.UploadSize)
+	binary.LittleEndian.PutUint32(message, uint32(len(text)))
+	copy(message[4:], text)
+	s.Fill(message[4+len(text):])
 	return message, nil
 }
 
 // report is a Report of node/browser/jobs/bench.ts.
 type report struct {
-	Adapter      string  `json:"adapter"`
-	Software     bool    `json:"software"`
-	Milliseconds float64 `json:"milliseconds"`
-	Error        string  `json:"error"`
-	Phases       struct {
-		Upload     float64 `json:"upload"`
-		Compute    float64 `json:"compute"`
-		Readback   float64 `json:"readback"`
-		Timestamps bool    `json:"timestamps"`
-	} `json:"phases"`
+	Adapter      string            `json:"adapter"`
+	Software     bool              `json:"software"`
+	Milliseconds float64           `json:"milliseconds"`
+	Error        string            `json:"error"`
+	Phases       submission.Phases `json:"phases"`
 
 	agent  string
 	output []byte
-}
-
-func (r report) times() Times {
-	span := func(milliseconds float64) time.Duration {
-		return time.Duration(milliseconds * float64(time.Millisecond))
-	}
-	return Times{
-		Whole: span(r.Milliseconds), Upload: span(r.Phases.Upload), Compute: span(r.Phases.Compute), Readback: span(r.Phases.Readback),
-		Timestamps: r.Phases.Timestamps,
-	}
 }
 
 func parseReport(text string) (r report) {

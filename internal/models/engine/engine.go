@@ -33,12 +33,11 @@ type Model interface {
 // Adapter describes the adapter that the WebGPU provider is expected to take. The provider does not say which one it has, so
 // this asks the library that runs the compute kernels. Both prefer the high-performance adapter.
 func Adapter(opts Options) (device.Info, error) {
-	d, err := device.OpenWebGPU(opts.Device)
+	adapters, err := device.Adapters(opts.Device)
 	if err != nil {
 		return device.Info{}, err
 	}
-	defer d.Close()
-	return d.Info(), nil
+	return adapters[0], nil
 }
 
 // source returns where a job's model lies, once ONNX Runtime is loaded: a download would otherwise be in vain.

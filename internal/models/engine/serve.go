@@ -120,7 +120,7 @@ func (s *server) openModel(folder, job string) error {
 }
 
 func (s *server) openProduct(input []byte) error {
-	in, err := gpu.DecodeMatMul(input)
+	in, err := gpu.DeviceLimits.DecodeMatMul(input)
 	if err != nil {
 		return err
 	}

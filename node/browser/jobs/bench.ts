@@ -1,8 +1,8 @@
-// The page of `lgos-sim bench gpu --browser`: it runs programs with a tab's own Adapter, and times them. The other side is
+// The page of `lgos-sim bench gpu --browser`: it carries out submissions with a tab's own Adapter, and times them. The other side is
 // internal/measure/browsergpu, which embeds this file's bundle.
-import { Adapter, type Phases, type Program } from "./webgpu.ts";
+import { Adapter, type Commands, type Phases } from "./webgpu.ts";
 
-/** The first report names the adapter, and each later one answers a program. The body of its request is the output. */
+/** The first report names the adapter, and each later one answers a submission. The body of its request is the output. */
 interface Report {
   adapter?: string;
   software?: boolean;
@@ -11,36 +11,30 @@ interface Report {
   error?: string;
 }
 
-type Request = Program & { timed: boolean };
-
-type Header = Omit<Request, "buffers"> & { buffers: { length: number; size: number }[] };
-
-/** A program is the length of its header (u32), the header in JSON, and the data of its buffers. */
-function decode(message: ArrayBuffer): Request {
-  let at = 4 + new DataView(message).getUint32(0, true);
-  const header = JSON.parse(new TextDecoder().decode(message.slice(4, at))) as Header;
-  const buffers = header.buffers.map(({ length, size }) => {
-    const data = new Uint8Array(message, at, length);
-    at += length;
-    return { data, size };
-  });
-  return { ...header, buffers };
+interface Request {
+  commands: Commands;
+  data: Uint8Array<ArrayBuffer>;
 }
 
-/** Sends a report, and waits for the next program. */
-async function exchange(report: Report, output?: Uint8Array): Promise<Request> {
+/** A request is the length of its commands (u32), the commands in JSON, and the data to upload. */
+function decode(message: ArrayBuffer): Request {
+  const end = 4 + new DataView(message).getUint32(0, true);
+  return { commands: JSON.parse(new TextDecoder().decode(message.slice(4, end))) as Commands, data: new Uint8Array(message, end) };
+}
+
+/** Sends a report, and waits for the next submission. */
+async function exchange(report: Report, output?: Uint8Array<ArrayBuffer>): Promise<Request> {
   const query = new URLSearchParams({ report: JSON.stringify(report) });
-  const response = await fetch(`next?${query.toString()}`, { method: "POST", body: output?.slice() });
+  const response = await fetch(`next?${query.toString()}`, { method: "POST", body: output });
   return decode(await response.arrayBuffer());
 }
 
 async function serve(): Promise<void> {
-  const adapter = await Adapter.open({ timestamps: true });
-  let program = await exchange({ adapter: adapter.name, software: adapter.software });
+  const adapter = await Adapter.open();
+  let next = await exchange({ adapter: adapter.name, software: adapter.software });
   for (;;) {
     const began = performance.now();
-    const running = program.timed ? adapter.runTimed(program) : adapter.run(program).then((output) => ({ output, phases: undefined }));
-    program = await running.then(
+    next = await adapter.execute(next.commands, next.data).then(
       ({ output, phases }) => exchange({ milliseconds: performance.now() - began, phases }, output),
       (error) => exchange({ error: String(error) }),
     );

@@ -1,26 +1,46 @@
-// Runs a gpu.Program on the browser's WebGPU. The other side is sim/runner/tab/webgpu.go.
+// Carries out submissions on the browser's WebGPU. Go decides what to create and what to keep: see internal/run/submission,
+// which has the same types with their comments.
 
-export interface Program {
-  source: string;
-  buffers: { data: Uint8Array; size: number }[];
-  /** `bind` has the index of the buffer for each binding, or -1. */
-  passes: { entry: string; bind: number[]; groups: [number, number, number] }[];
-  output: number;
+interface Range {
+  buffer: number;
+  offset: number;
   size: number;
 }
 
-/** Milliseconds. See Phases in gpu/device/adapter.go. */
+interface Copy {
+  buffer: number;
+  at: number;
+  size: number;
+}
+
+export interface Commands {
+  reset?: boolean;
+  drop?: number[];
+  buffers?: { id: number; size: number }[];
+  pipelines?: { id: number; source: string; entry: string }[];
+  groups?: { id: number; pipeline: number; entries: (Range & { binding: number })[] }[];
+  writes?: Copy[];
+  clears?: Range[];
+  dispatches?: [group: number, x: number, y: number, z: number][];
+  reads?: Copy[];
+  readSize: number;
+  timed?: boolean;
+}
+
+/** Nanoseconds. */
 export interface Phases {
+  host: number;
   upload: number;
   compute: number;
   readback: number;
   timestamps: boolean;
 }
 
-/** Notes an object that must be destroyed when its program has run. */
-type Own = <T extends GPUBuffer | GPUQuerySet>(object: T) => T;
-
-const aligned = (size: number) => Math.max(4, Math.ceil(size / 4) * 4);
+export interface Result {
+  output: Uint8Array<ArrayBuffer>;
+  /** Only a timed submission has them. */
+  phases?: Phases;
+}
 
 export async function requestAdapter(): Promise<GPUAdapter> {
   const adapter = "gpu" in navigator ? await navigator.gpu.requestAdapter() : null;
@@ -31,27 +51,30 @@ export async function requestAdapter(): Promise<GPUAdapter> {
 /** Reports whether an adapter computes on the CPU. */
 export const isSoftware = ({ info }: GPUAdapter): boolean => info.isFallbackAdapter || /swiftshader|software|llvmpipe|warp/i.test(info.architecture);
 
-/** Calls `work`, and then destroys the objects that it has noted. */
-async function owning<T>(work: (own: Own) => Promise<T>): Promise<T> {
-  const objects: (GPUBuffer | GPUQuerySet)[] = [];
-  try {
-    return await work((object) => {
-      objects.push(object);
-      return object;
-    });
-  } finally {
-    objects.forEach((object) => object.destroy());
-  }
+/** Returns the nanoseconds that some work takes. */
+async function time(work: () => Promise<unknown>): Promise<number> {
+  const began = performance.now();
+  await work();
+  return Math.round(1e6 * (performance.now() - began));
 }
 
-async function read(buffer: GPUBuffer, size: number): Promise<ArrayBuffer> {
-  await buffer.mapAsync(GPUMapMode.READ);
-  return buffer.getMappedRange().slice(0, size);
+/** Returns an object that an earlier command has created. */
+function get<T>(objects: Map<number, T>, id: number): T {
+  const object = objects.get(id);
+  if (object === undefined) throw new Error(`a submission names the object ${id}, which does not exist`);
+  return object;
 }
 
+const stampsSize = 2 * BigUint64Array.BYTES_PER_ELEMENT;
+
+/** It takes one submission at a time. */
 export class Adapter {
-  /** By source, and then by entry point. */
-  private readonly shaders = new Map<string, { module: GPUShaderModule; pipelines: Map<string, GPUComputePipeline> }>();
+  private readonly buffers = new Map<number, GPUBuffer>();
+  private readonly pipelines = new Map<number, GPUComputePipeline>();
+  private readonly groups = new Map<number, { group: GPUBindGroup; pipeline: GPUComputePipeline }>();
+  /** Receives what is read. It only grows. */
+  private staging?: GPUBuffer;
+  private stamps?: { querySet: GPUQuerySet; resolved: GPUBuffer };
 
   private constructor(
     readonly name: string,
@@ -60,59 +83,55 @@ export class Adapter {
     private readonly device: GPUDevice,
   ) {}
 
-  /** Asks for a device with the default limits, within which every program stays. Only `runTimed` uses `timestamps`. */
-  static async open({ timestamps = false } = {}): Promise<Adapter> {
+  /** Asks for a device with the default limits, within which every program stays. */
+  static async open(): Promise<Adapter> {
     const adapter = await requestAdapter();
-    const requiredFeatures: GPUFeatureName[] = timestamps && adapter.features.has("timestamp-query") ? ["timestamp-query"] : [];
+    const requiredFeatures: GPUFeatureName[] = adapter.features.has("timestamp-query") ? ["timestamp-query"] : [];
     return new Adapter(`${adapter.info.vendor} ${adapter.info.architecture}`, isSoftware(adapter), await adapter.requestDevice({ requiredFeatures }));
   }
 
   /** Rejects after any error of the device. On a lost device, mapping the result fails. */
-  run(program: Program): Promise<Uint8Array> {
-    return owning(async (own) => {
-      const result = await this.checked(() => {
-        const buffers = this.upload(program, own);
-        const encoder = this.device.createCommandEncoder();
-        this.dispatch(encoder, program, buffers);
-        return this.submitWithCopy(encoder, buffers[program.output], program.size, own);
-      });
-      return new Uint8Array(await read(result, program.size));
+  async execute(commands: Commands, data: Uint8Array<ArrayBuffer>): Promise<Result> {
+    if (commands.timed) return this.executeTimed(commands, data);
+    const staging = await this.checked(() => {
+      this.update(commands);
+      const encoder = this.device.createCommandEncoder();
+      this.upload(encoder, commands, data);
+      this.dispatch(encoder, commands);
+      const staging = this.download(encoder, commands);
+      this.device.queue.submit([encoder.finish()]);
+      return staging;
     });
+    return { output: await this.read(staging, commands.readSize) };
   }
 
-  /** Like `run`, but submits each phase alone and waits for it. Timestamp queries time the pass, if the device has them. */
-  runTimed(program: Program): Promise<{ output: Uint8Array; phases: Phases }> {
+  /** Submits each phase alone and waits for it. Timestamp queries time the pass, if the device has them. */
+  private async executeTimed(commands: Commands, data: Uint8Array<ArrayBuffer>): Promise<Result> {
     const { device } = this;
-    const finish = (commands: GPUCommandBuffer[]) => {
-      device.queue.submit(commands);
-      return device.queue.onSubmittedWorkDone();
+    const finish = async (encoder: GPUCommandEncoder) => {
+      await this.checked(() => device.queue.submit([encoder.finish()]));
+      await device.queue.onSubmittedWorkDone();
     };
-    return owning(async (own) => {
-      const querySet = device.features.has("timestamp-query") ? own(device.createQuerySet({ type: "timestamp", count: 2 })) : undefined;
-
-      let began = performance.now();
-      const buffers = await this.checked(() => this.upload(program, own));
-      await finish([]);
-      const upload = performance.now() - began;
-
-      const commands = await this.checked(() => {
-        const encoder = device.createCommandEncoder();
-        this.dispatch(encoder, program, buffers, querySet && { querySet, beginningOfPassWriteIndex: 0, endOfPassWriteIndex: 1 });
-        return encoder.finish();
-      });
-      began = performance.now();
-      await this.checked(() => finish([commands]));
-      const waited = performance.now() - began;
-
-      began = performance.now();
-      const result = await this.checked(() => this.submitWithCopy(device.createCommandEncoder(), buffers[program.output], program.size, own));
-      const output = new Uint8Array(await read(result, program.size));
-      const readback = performance.now() - began;
-
-      const queried = querySet ? await this.elapsed(querySet, own) : 0;
-      const timestamps = queried > 0; // a GPU's counter may be reset, or too coarse
-      return { output, phases: { upload, compute: timestamps ? queried : waited, readback, timestamps } };
+    const [uploading, computing, reading] = [device.createCommandEncoder(), device.createCommandEncoder(), device.createCommandEncoder()];
+    let staging!: GPUBuffer, output!: Uint8Array<ArrayBuffer>;
+    const host = await time(() =>
+      this.checked(() => {
+        this.update(commands);
+        this.upload(uploading, commands, data);
+        const querySet = this.querySet();
+        this.dispatch(computing, commands, querySet && { querySet, beginningOfPassWriteIndex: 0, endOfPassWriteIndex: 1 });
+        staging = this.download(reading, commands);
+      }),
+    );
+    const upload = await time(() => finish(uploading));
+    const waited = await time(() => finish(computing));
+    const readback = await time(async () => {
+      await this.checked(() => device.queue.submit([reading.finish()]));
+      output = await this.read(staging, commands.readSize);
     });
+    const queried = await this.elapsed(staging);
+    const timestamps = queried > 0; // a GPU's counter may be reset, or too coarse
+    return { output, phases: { host, upload, compute: timestamps ? queried : waited, readback, timestamps } };
   }
 
   /** Returns the result of some calls of the device, or rejects with the first error that they cause. */
@@ -130,59 +149,84 @@ export class Adapter {
     return result;
   }
 
-  private upload(program: Program, own: Own): GPUBuffer[] {
+  /** Destroys and creates the objects that a submission names. */
+  private update({ reset, drop = [], buffers = [], pipelines = [], groups = [] }: Commands): void {
+    const { device } = this;
+    for (const id of reset ? [...this.buffers.keys(), ...this.pipelines.keys(), ...this.groups.keys()] : drop) {
+      this.buffers.get(id)?.destroy();
+      for (const objects of [this.buffers, this.pipelines, this.groups]) objects.delete(id);
+    }
+    if (reset) { // the error before it may have been that of creating this buffer
+      this.staging?.destroy();
+      this.staging = undefined;
+    }
     const { STORAGE, UNIFORM, COPY_SRC, COPY_DST } = GPUBufferUsage;
-    const usage = STORAGE | UNIFORM | COPY_SRC | COPY_DST;
-    return program.buffers.map(({ data, size }) => {
-      const buffer = own(this.device.createBuffer({ size: aligned(Math.max(size, data.length)), usage, mappedAtCreation: true }));
-      new Uint8Array(buffer.getMappedRange()).set(data);
-      buffer.unmap();
-      return buffer;
-    });
+    for (const { id, size } of buffers) this.buffers.set(id, device.createBuffer({ size, usage: STORAGE | UNIFORM | COPY_SRC | COPY_DST }));
+    for (const { id, source, entry } of pipelines) {
+      const module = device.createShaderModule({ code: source });
+      this.pipelines.set(id, device.createComputePipeline({ layout: "auto", compute: { module, entryPoint: entry } }));
+    }
+    for (const wanted of groups) {
+      const pipeline = get(this.pipelines, wanted.pipeline);
+      const entries = wanted.entries.map(({ binding, buffer, offset, size }) => ({ binding, resource: { buffer: get(this.buffers, buffer), offset, size } }));
+      this.groups.set(wanted.id, { pipeline, group: device.createBindGroup({ layout: pipeline.getBindGroupLayout(0), entries }) });
+    }
   }
 
-  /** Records all of a program's dispatches in one compute pass. */
-  private dispatch(encoder: GPUCommandEncoder, program: Program, buffers: GPUBuffer[], timestampWrites?: GPUComputePassTimestampWrites): void {
+  private upload(encoder: GPUCommandEncoder, { writes = [], clears = [] }: Commands, data: Uint8Array<ArrayBuffer>): void {
+    for (const { buffer, at, size } of writes) this.device.queue.writeBuffer(get(this.buffers, buffer), 0, data, at, size);
+    for (const { buffer, offset, size } of clears) encoder.clearBuffer(get(this.buffers, buffer), offset, size);
+  }
+
+  /** Records all dispatches in one compute pass. */
+  private dispatch(encoder: GPUCommandEncoder, { dispatches = [] }: Commands, timestampWrites?: GPUComputePassTimestampWrites): void {
     const pass = encoder.beginComputePass({ timestampWrites });
-    for (const { entry, bind, groups } of program.passes) {
-      const pipeline = this.pipeline(program.source, entry);
-      const entries = bind.flatMap((index, binding) => (index < 0 ? [] : [{ binding, resource: { buffer: buffers[index] } }]));
+    for (const [id, x, y, z] of dispatches) {
+      const { pipeline, group } = get(this.groups, id);
       pass.setPipeline(pipeline);
-      pass.setBindGroup(0, this.device.createBindGroup({ layout: pipeline.getBindGroupLayout(0), entries }));
-      pass.dispatchWorkgroups(...groups);
+      pass.setBindGroup(0, group);
+      pass.dispatchWorkgroups(x, y, z);
     }
     pass.end();
   }
 
-  /** Submits the encoder's commands and then a copy of the start of `source`, and returns the copy, which can be mapped. */
-  private submitWithCopy(encoder: GPUCommandEncoder, source: GPUBuffer, size: number, own: Own): GPUBuffer {
-    const copy = own(this.device.createBuffer({ size: aligned(size), usage: GPUBufferUsage.MAP_READ | GPUBufferUsage.COPY_DST }));
-    encoder.copyBufferToBuffer(source, 0, copy, 0, copy.size);
-    this.device.queue.submit([encoder.finish()]);
-    return copy;
+  /** Records the copies of the results, and returns the buffer that receives them. */
+  private download(encoder: GPUCommandEncoder, { reads = [], readSize }: Commands): GPUBuffer {
+    if (!this.staging || this.staging.size < readSize) {
+      this.staging?.destroy();
+      this.staging = this.device.createBuffer({ size: readSize, usage: GPUBufferUsage.MAP_READ | GPUBufferUsage.COPY_DST });
+    }
+    for (const { buffer, at, size } of reads) encoder.copyBufferToBuffer(get(this.buffers, buffer), 0, this.staging, at, size);
+    return this.staging;
   }
 
-  /** Returns the milliseconds between two timestamps. */
-  private async elapsed(querySet: GPUQuerySet, own: Own): Promise<number> {
-    const size = 2 * BigUint64Array.BYTES_PER_ELEMENT;
-    const copy = await this.checked(() => {
-      const resolved = own(this.device.createBuffer({ size, usage: GPUBufferUsage.QUERY_RESOLVE | GPUBufferUsage.COPY_SRC }));
+  private async read(staging: GPUBuffer, size: number): Promise<Uint8Array<ArrayBuffer>> {
+    await staging.mapAsync(GPUMapMode.READ, 0, size);
+    const copy = staging.getMappedRange(0, size).slice(0);
+    staging.unmap();
+    return new Uint8Array(copy);
+  }
+
+  private querySet(): GPUQuerySet | undefined {
+    if (!this.device.features.has("timestamp-query")) return undefined;
+    this.stamps ??= {
+      querySet: this.device.createQuerySet({ type: "timestamp", count: 2 }),
+      resolved: this.device.createBuffer({ size: stampsSize, usage: GPUBufferUsage.QUERY_RESOLVE | GPUBufferUsage.COPY_SRC }),
+    };
+    return this.stamps.querySet;
+  }
+
+  /** Returns the nanoseconds of the last timed pass, or 0 without timestamps. Results are aligned, so `staging` is long enough. */
+  private async elapsed(staging: GPUBuffer): Promise<number> {
+    if (!this.stamps) return 0;
+    const { querySet, resolved } = this.stamps;
+    await this.checked(() => {
       const encoder = this.device.createCommandEncoder();
       encoder.resolveQuerySet(querySet, 0, 2, resolved, 0);
-      return this.submitWithCopy(encoder, resolved, size, own);
+      encoder.copyBufferToBuffer(resolved, 0, staging, 0, stampsSize);
+      this.device.queue.submit([encoder.finish()]);
     });
-    const [begin, end] = new BigUint64Array(await read(copy, size));
-    return Number(end - begin) / 1e6;
-  }
-
-  private pipeline(code: string, entryPoint: string): GPUComputePipeline {
-    let shader = this.shaders.get(code);
-    if (!shader) this.shaders.set(code, (shader = { module: this.device.createShaderModule({ code }), pipelines: new Map() }));
-    let pipeline = shader.pipelines.get(entryPoint);
-    if (!pipeline) {
-      pipeline = this.device.createComputePipeline({ layout: "auto", compute: { module: shader.module, entryPoint } });
-      shader.pipelines.set(entryPoint, pipeline);
-    }
-    return pipeline;
+    const [begin, end] = new BigUint64Array((await this.read(staging, stampsSize)).buffer);
+    return Number(end - begin);
   }
 }

@@ -8,7 +8,8 @@ import { checkModelGPU, openSession, runSession, type Session, type Tensor } fro
 import type { Job } from "./protocol.ts";
 import { progress, report } from "./report.ts";
 import { createSandbox, type GoExports } from "./sandbox.ts";
-import { Adapter, type Program } from "./webgpu.ts";
+import { recallVariants, rememberVariants } from "./variants.ts";
+import { Adapter, type Commands } from "./webgpu.ts";
 
 const describe = (error: unknown) => (error instanceof Error ? error.message : String(error));
 const abandon = (why: string) => report({ type: "broken", why });
@@ -40,7 +41,10 @@ const lgosJobs = {
   isBuiltIn,
   modelFile: (file: ModelFile) => downloadModelFile(file, new URL("..", location.href), progress),
   openGPU: async () => (adapter = await Adapter.open()),
-  runProgram: (program: Program) => adapter.run(program).finally(progress),
+  execute: (commands: string, data: Uint8Array<ArrayBuffer>) => adapter.execute(JSON.parse(commands) as Commands, data).finally(progress),
+  browser: () => navigator.userAgent,
+  recallVariants,
+  rememberVariants,
   checkModelGPU,
   openSession,
   runSession: (session: Session, inputs: Tensor[]) => runSession(session, inputs).finally(progress),

@@ -20,6 +20,8 @@ type Settings struct {
 
 	// Variant is the only shader variant that a GPU tries, see device.Options. Like Device, it changes no result.
 	Variant string
+	// Adapter names the GPU to use, see device.Options. It changes no result either.
+	Adapter string
 
 	// Against names a build as Group.Build does, and gives it to some hosts of each honest group that runs the default
 	// release. A file or folder is relative to the current folder. A run in which no host gets it is vacuous.

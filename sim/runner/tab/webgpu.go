@@ -3,10 +3,13 @@
 package main
 
 import (
-	"cmp"
+	"encoding/json"
+	"syscall/js"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
+	"github.com/lifegraph-os/lgos-sim/internal/run/submission"
 )
 
 // webGPU is the browser's adapter. The other side is node/browser/jobs/webgpu.ts.
@@ -18,7 +21,8 @@ func openWebGPU() (device.Device, error) {
 		return nil, err
 	}
 	info := device.Info{Kind: device.WebGPU, Adapter: adapter.Get("name").String(), Software: adapter.Get("software").Truthy()}
-	d, err := device.NewGPU(webGPU{info}, device.Options{Tolerant: true})
+	info.DriverID = worker.Call("browser").String() // it has the shader compiler, and hides the driver's version
+	d, err := device.NewGPU(device.NewAdapter(webGPU{info}), device.Options{Tolerant: true, Memory: browserCache{}})
 	if err != nil {
 		return nil, err
 	}
@@ -30,24 +34,36 @@ func (w webGPU) Info() device.Info { return w.info }
 
 func (webGPU) Close() error { return nil } // the device ends with the worker
 
-// Run measures no phases, since a tab times no job.
-func (webGPU) Run(job device.Job) ([]byte, device.Phases, error) {
-	p, err := job.Lower()
+// Execute reports only the compute phase, by which variants are chosen. A tab times nothing else.
+func (webGPU) Execute(s *submission.Submission) (phases device.Phases, err error) {
+	commands, err := json.Marshal(s.Commands)
 	if err != nil {
-		return nil, device.Phases{}, err
+		return phases, err
 	}
-	buffers, passes := []any{}, []any{}
-	for _, b := range p.Buffers {
-		buffers = append(buffers, map[string]any{"data": worker.Array(b.Data), "size": b.Size})
-	}
-	for _, pass := range p.Passes {
-		passes = append(passes, map[string]any{"entry": pass.Entry, "bind": worker.List(pass.Bind), "groups": worker.List(pass.Groups[:])})
-	}
-	out, err := worker.Await("runProgram", map[string]any{
-		"source": cmp.Or(p.UniformSource, p.Source), "buffers": buffers, "passes": passes, "output": p.Output, "size": p.Size,
-	})
+	data := make([]byte, s.UploadSize)
+	s.Fill(data)
+	result, err := worker.Await("execute", string(commands), worker.Array(data))
 	if err != nil {
-		return nil, device.Phases{}, err
+		return phases, err
 	}
-	return worker.Bytes(out), device.Phases{}, nil
+	s.Deliver(worker.Bytes(result.Get("output")))
+	if s.Timed {
+		phases.Compute = time.Duration(result.Get("phases").Get("compute").Float())
+	}
+	return phases, nil
+}
+
+// browserCache is the device.Memory of node/browser/jobs/variants.ts.
+type browserCache struct{}
+
+func (browserCache) Recall(key string) []byte {
+	text, err := worker.Await("recallVariants", key)
+	if err != nil || text.Type() != js.TypeString {
+		return nil
+	}
+	return []byte(text.String())
+}
+
+func (browserCache) Remember(key string, text []byte) {
+	_, _ = worker.Await("rememberVariants", key, string(text)) // the variants can be timed again
 }

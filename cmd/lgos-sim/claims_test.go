@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // eachCommand visits all commands, with their names below the root.
@@ -129,7 +130,7 @@ func TestWhichCommandsShareAFolder(t *testing.T) {
 		shard = ci + " --shard 1/2"
 		seeds = "run s.yaml --device cpu --out runs --seeds 1..2"
 	)
-	for _, c := range []struct {
+	for _, c := range slow.Cases(t, 2, []struct {
 		first, second string
 		refused       bool
 	}{
@@ -147,7 +148,7 @@ func TestWhichCommandsShareAFolder(t *testing.T) {
 		{"run s.yaml --device cpu --out runs/s-2", seeds, true},
 		{"sweep s.yaml --out sweep", "sweep s.yaml --out sweep --seed 2", true},
 		{"sweep s.yaml --out sweep", "sweep s.yaml --out sweep --only 0", false},
-	} {
+	}) {
 		whileRunning(t, c.first, func() {
 			interrupted, cancel := context.WithCancel(t.Context())
 			cancel() // it need only begin

@@ -1,5 +1,10 @@
 package compute
 
+import (
+	"maps"
+	"slices"
+)
+
 // taskCounts is what a run did with one kind of task, public or private.
 type taskCounts struct {
 	submitted     int // by honest requesters
@@ -29,8 +34,8 @@ func (c *Checker) addTaskMetrics(public, private taskCounts) {
 // countStart counts a private task that a worker starts for another host.
 func (v *privateTasks) countStart(h *taskHost) {
 	v.totals.taken++
-	for _, other := range h.jobs {
-		if other.forOthers() {
+	for _, id := range slices.Sorted(maps.Keys(h.jobs)) {
+		if h.jobs[id].forOthers() {
 			v.totals.concurrent++
 			return
 		}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
-	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -46,7 +45,7 @@ func (c *Checker) checkSuccess(logs []*clientlog.Log, end sim.End) (untested str
 		case len(failed) > 0:
 			p.Skip(skipFewTries)
 			if p.promised {
-				untested = fmt.Sprintf("no %s succeeded in %s", action, plural.Count(len(failed), "attempt"))
+				untested = fmt.Sprintf("no %s succeeded (attempts: %d)", action, len(failed))
 			}
 		}
 	}

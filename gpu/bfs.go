@@ -95,13 +95,11 @@ func bfs() Kernel {
 
 func lowerBFS(in Input) *Program {
 	nodes, edges, source, depth := in.Fields[0], in.Fields[1], in.Fields[2], in.Fields[3]
-	start := perNode(nodes, func(node uint32) uint32 {
-		if node == source {
-			return 0
-		}
-		return Unreached
-	})
-	p := &Program{Buffers: []Buffer{start, holding(in.Ends()), {Size: 4}}, Size: start.Size}
+	p := &Program{
+		Buffers: []Buffer{{Size: 4 * int(nodes)}, holding(in.Ends()), {Size: 4}},
+		Passes:  []Pass{{"start", []uint32{edges, 0, nodes, source}, Whole(None, 0), oneEach(nodes)}},
+		Size:    4 * int(nodes),
+	}
 	bind := Whole(1, 0, 2)
 	for level := range min(depth, nodes-1, edges) {
 		p.Passes = append(p.Passes, Pass{"expand", []uint32{edges, level}, bind, oneEach(edges)})

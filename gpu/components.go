@@ -73,8 +73,12 @@ func components() Kernel {
 // the next. Two rounds therefore at least halve the number of trees in an unfinished component.
 func lowerComponents(in Input) *Program {
 	nodes, edges := in.Fields[0], in.Fields[1]
-	own := perNode(nodes, func(node uint32) uint32 { return node })
-	p := &Program{Buffers: []Buffer{own, own, holding(in.Ends()), {Size: 4}}, Size: own.Size}
+	perNode := Buffer{Size: 4 * int(nodes)}
+	p := &Program{
+		Buffers: []Buffer{perNode, perNode, holding(in.Ends()), {Size: 4}},
+		Passes:  []Pass{{"start", []uint32{nodes, edges, 0}, Whole(0, 1), oneEach(nodes)}},
+		Size:    perNode.Size,
+	}
 	hook, jump := Whole(0, 1, 3, 2), Whole(0, 1, 3)
 	for round := range uint32(2 * (bits.Len32(nodes) - 1)) {
 		params := []uint32{nodes, edges, round}

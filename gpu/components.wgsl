@@ -9,6 +9,13 @@ struct Params { nodes: u32, edges: u32, round: u32 }
 @group(0) @binding(4) var<storage, read> ends: array<u32>; // sources, then targets
 
 @compute @workgroup_size(256)
+fn start(@builtin(global_invocation_id) id: vec3<u32>) {
+    if (id.x >= params.nodes) { return; }
+    label[id.x] = id.x;
+    atomicStore(&parent[id.x], id.x);
+}
+
+@compute @workgroup_size(256)
 fn hook(@builtin(global_invocation_id) id: vec3<u32>) {
     if (id.x >= params.edges || atomicLoad(&busy) < params.round) { return; }
     let a = label[ends[id.x]];

@@ -57,15 +57,6 @@ func readEdges(kernel string, in Input) (EdgeList, error) {
 // graphTile is the Variant.Tile of the graph kernels, which have an invocation for each node or edge.
 var graphTile = [3]uint32{256, 256}
 
-// perNode returns a buffer with a word for each node.
-func perNode(nodes uint32, word func(node uint32) uint32) Buffer {
-	return Buffer{Size: 4 * int(nodes), Pack: func(to []byte) {
-		for i := range nodes {
-			binary.LittleEndian.PutUint32(to[4*i:], word(i))
-		}
-	}}
-}
-
 // size returns the number of nodes and edges.
 func (g EdgeList) size() uint64 { return uint64(g.Nodes) + uint64(len(g.From)) }
 

@@ -76,11 +76,13 @@ func int8Form(name, entry string, tile [3]uint32) Variant {
 	return form(name, tile, matMulInt8Source, func(in Input) *Program {
 		m, k, n := sides(in)
 		groups := productTiles(in, tile)
-		if name == Thin { // a sum of integers can be divided
+		c := Buffer{Size: 4 * m * n, Overwritten: true}
+		if name == Thin { // a sum of integers can be divided, and its parts are added to C
+			c.Overwritten = false
 			groups[2] = workgroups(uint32(k), tile[1])
 		}
 		return &Program{
-			Buffers: []Buffer{paddedRows(in.Arrays, k, roundUp(k, 4)), paddedOperand(in.Operand, n, roundUp(n, 4)), {Size: 4 * m * n}},
+			Buffers: []Buffer{paddedRows(in.Arrays, k, roundUp(k, 4)), paddedOperand(in.Operand, n, roundUp(n, 4)), c},
 			Passes:  []Pass{{entry, in.Fields, Whole(0, 1, 2), groups}},
 			Output:  2, Size: 4 * m * n,
 		}

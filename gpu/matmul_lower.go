@@ -34,9 +34,11 @@ func productInTiles(name string, tile [3]uint32, source string) []Variant {
 	return floatForm(name, tile, source, func(in Input) *Program {
 		m, k, n := sides(in)
 		return &Program{
-			Buffers: []Buffer{paddedRows(in.Arrays, 4*k, 4*roundUp(k, 4)), paddedOperand(in.Operand, 4*n, 4*roundUp(n, 4)), {Size: 4 * m * n}},
-			Passes:  []Pass{{"main", in.Fields, Whole(0, 1, 2), productTiles(in, tile)}},
-			Output:  2, Size: 4 * m * n,
+			Buffers: []Buffer{
+				paddedRows(in.Arrays, 4*k, 4*roundUp(k, 4)), paddedOperand(in.Operand, 4*n, 4*roundUp(n, 4)), {Size: 4 * m * n, Overwritten: true},
+			},
+			Passes: []Pass{{"main", in.Fields, Whole(0, 1, 2), productTiles(in, tile)}},
+			Output: 2, Size: 4 * m * n,
 		}
 	})
 }
@@ -64,7 +66,7 @@ func lowerInPanels(in Input) *Program {
 		Pack:   func(to []byte) { packStrips(to, in.Operand, k, n, strip) },
 		Layout: Layout{"panels", k, n},
 	}
-	p := &Program{Buffers: []Buffer{holding(in.Arrays), b, {Size: 4 * m * n}}, Output: 2, Size: 4 * m * n}
+	p := &Program{Buffers: []Buffer{holding(in.Arrays), b, {Size: 4 * m * n, Overwritten: true}}, Output: 2, Size: 4 * m * n}
 	for col := 0; col < n; col += 2 * panelColumns {
 		for first := 0; first < k; first += panelRows {
 			left := col/panelColumns*strip + first*panelRowBytes

@@ -103,24 +103,28 @@ func pageRank() Kernel {
 	}
 }
 
-func lowerPageRank(in Input) *Program {
-	even := RankOne / in.Fields[0]
-	return lowerRounds(in, in.Fields[2], perNode(in.Fields[0], func(uint32) uint32 { return even }))
-}
+func lowerPageRank(in Input) *Program { return lowerRounds(in, in.Fields[2], nil) }
 
-// lowerRounds returns a program that runs rounds of PageRank on the given ranks, and has the new ones as its result.
-func lowerRounds(in Input, rounds uint32, ranks Buffer) *Program {
+// lowerRounds returns a program that runs rounds of PageRank, and has the new ranks as its result.
+// It starts from the given ranks, or else from even ones.
+func lowerRounds(in Input, rounds uint32, ranks []byte) *Program {
 	const rank, given, received, ends, links, dangling = 0, 1, 2, 3, 4, 5
 	nodes, edges := in.Fields[0], in.Fields[1]
-	zeros := Buffer{Size: ranks.Size}
+	zeros := Buffer{Size: 4 * int(nodes)}
+	var even uint32
+	if ranks == nil {
+		even = RankOne / nodes
+	}
 	p := &Program{
-		Buffers: []Buffer{rank: ranks, given: zeros, received: zeros, ends: holding(in.Ends()), links: zeros, dangling: {Size: 4 * int(rounds+1)}},
-		Passes:  []Pass{{"count", []uint32{nodes, edges}, Whole(None, None, ends, None, links), oneEach(edges)}},
-		Size:    ranks.Size,
+		Buffers: []Buffer{
+			rank: {Size: zeros.Size, Data: ranks}, given: zeros, received: zeros, ends: holding(in.Ends()), links: zeros, dangling: {Size: 4 * int(rounds+1)},
+		},
+		Passes: []Pass{{"count", []uint32{nodes, edges}, Whole(None, None, ends, None, links), oneEach(edges)}},
+		Size:   zeros.Size,
 	}
 	share, send := Whole(given, received, None, rank, links, dangling), Whole(given, received, ends)
 	for round := range rounds + 1 {
-		params := []uint32{nodes, edges, round}
+		params := []uint32{nodes, edges, round, even}
 		p.Passes = append(p.Passes, Pass{"share", params, share, oneEach(nodes)})
 		if round < rounds {
 			p.Passes = append(p.Passes, Pass{"send", params, send, oneEach(edges)})

@@ -1,7 +1,7 @@
 // PageRank in u32 fixed point. In each round `share` computes what a node gives along each edge, and `send` adds it to
 // the targets; integer sums do not depend on their order. A node must not loop over its edges: lavapipe silently ends
 // an invocation's loops after 65,535 iterations.
-struct Params { nodes: u32, edges: u32, round: u32 }
+struct Params { nodes: u32, edges: u32, round: u32, even: u32 } // even: every rank at the start, if result has none
 
 @group(0) @binding(0) var<uniform> params: Params;
 @group(0) @binding(1) var<storage, read_write> given: array<u32>;
@@ -28,7 +28,7 @@ fn share(@builtin(global_invocation_id) id: vec3<u32>) {
     if (i >= params.nodes) { return; }
     var rank: u32;
     if (params.round == 0u) {
-        rank = result[i];
+        rank = result[i] + params.even;
     } else {
         rank = (ONE - damp(ONE) + atomicLoad(&dangling[params.round - 1u])) / params.nodes + atomicExchange(&received[i], 0u);
         result[i] = rank;

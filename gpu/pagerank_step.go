@@ -19,7 +19,7 @@ type RankState struct {
 func DecodeRankState(input []byte) (s RankState, err error) {
 	in, err := parseRankState(input)
 	if err == nil {
-		err = CheckRanks(in)
+		err = checkRanks(in)
 	}
 	if err != nil {
 		return s, err
@@ -38,8 +38,8 @@ func parseRankState(input []byte) (Input, error) {
 
 func ranksOf(in Input) []byte { return in.Arrays[:4*in.Fields[0]] }
 
-// CheckRanks checks that the ranks in an input of pagerank.step add up to at most RankOne.
-func CheckRanks(in Input) error {
+// checkRanks checks that the ranks in an input of pagerank.step add up to at most RankOne.
+func checkRanks(in Input) error {
 	var sum uint64
 	for b := ranksOf(in); len(b) >= 4; b = b[4:] {
 		sum += uint64(binary.LittleEndian.Uint32(b))
@@ -61,7 +61,7 @@ func pageRankStep() Kernel {
 			"out: the same, with step + 1 and the new ranks",
 		Unit:  "nodes and edges visited",
 		Parse: parseRankState,
-		Check: func(in Input) error { return cmp.Or(CheckRanks(in), checkEnds(PageRankStep, in)) },
+		Check: func(in Input) error { return cmp.Or(checkRanks(in), checkEnds(PageRankStep, in)) },
 		Reference: func(input []byte) ([]byte, uint64, error) {
 			s, err := DecodeRankState(input)
 			if err != nil {
@@ -84,7 +84,7 @@ func pageRankStep() Kernel {
 
 // lowerPageRankStep reads back only the ranks, since the edges do not change.
 func lowerPageRankStep(in Input) *Program {
-	p := lowerRounds(in, 1, holding(ranksOf(in)))
+	p := lowerRounds(in, 1, ranksOf(in))
 	p.Finish = func(ranks []byte) []byte {
 		header := encodeWords([]uint32{in.Fields[0], in.Fields[1], in.Fields[2] + 1})
 		return bytes.Join([][]byte{header, ranks, in.Ends()}, nil)

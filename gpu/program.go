@@ -17,6 +17,8 @@ type Buffer struct {
 	Data []byte // its start; zeros follow
 	// Pack, in place of Data, writes all Size bytes. A device calls it on the memory from which it uploads, which saves a copy.
 	Pack func(to []byte)
+	// Overwritten is set if the passes write every byte before they read it, so that it need not start as zeros.
+	Overwritten bool
 	// Layout is set if the buffer holds nothing but the input's operand, and no pass writes to it.
 	Layout Layout
 }

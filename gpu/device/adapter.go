@@ -31,6 +31,8 @@ type Job struct {
 	Input   []byte
 	Operand *Operand // if it is set, Input ends where the operand would begin
 	Timed   bool     // measure the phases, even if that makes the job slower
+
+	isTest bool // see submission.Job.Scrub
 }
 
 // Operand is the last array of many inputs of a kernel, such as the weights of a matrix product. A GPU uploads it with the first
@@ -81,7 +83,7 @@ func (j Job) lower() (submission.Job, error) {
 	if err != nil {
 		return submission.Job{}, err
 	}
-	lowered := submission.Job{Program: v.Lower(in), Work: in.Work, Timed: j.Timed}
+	lowered := submission.Job{Program: v.Lower(in), Work: in.Work, Timed: j.Timed, Scrub: j.isTest}
 	if j.Operand != nil {
 		lowered.Operand = j.Operand.id
 	}

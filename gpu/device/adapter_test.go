@@ -44,7 +44,7 @@ func TestEveryVariantAgreesWithReference(t *testing.T) {
 			if testing.Short() && v.Form != gpu.Direct && k.Floats && !strings.HasSuffix(v.Name, gpu.FMA) { // they compile slowly
 				continue
 			}
-			got, _, err := a.Run(Job{Kernel: k.Name, Variant: v.Name, Input: c.input})
+			got, _, err := a.Run(Job{Kernel: k.Name, Variant: v.Name, Input: c.input, isTest: true})
 			if err != nil || !matches(inexact, k, c.input, got, want) {
 				t.Errorf("%s, %s, %s: the output differs from the Reference's (error: %v)", c.kernel, v.Name, c.name, err)
 			}

@@ -130,7 +130,7 @@ func (s *shaders) tryGuards(k gpu.Kernel, form []gpu.Variant, cases []selfTestCa
 // try self-tests a variant, on the kernel's cases and at the edges of its own tiles.
 func (s *shaders) try(k gpu.Kernel, v gpu.Variant, cases []selfTestCase) trial {
 	return runTrial(k, slices.Concat(cases, edgeCases(k, v.Tile)), func(input []byte) ([]byte, error) {
-		output, _, err := s.Run(Job{Kernel: k.Name, Variant: v.Name, Input: input})
+		output, _, err := s.Run(Job{Kernel: k.Name, Variant: v.Name, Input: input, isTest: true})
 		return output, err
 	})
 }

@@ -36,7 +36,7 @@ func TestChromiumAgreesWithReference(t *testing.T) {
 		k := byName(t, c.kernel)
 		want, _, _ := k.Reference(c.input)
 		for _, v := range k.Variants {
-			got, _, err := a.Run(Job{Kernel: k.Name, Variant: v.Name, Input: c.input})
+			got, _, err := a.Run(Job{Kernel: k.Name, Variant: v.Name, Input: c.input, isTest: true})
 			if err != nil || !matches(!browser.Software, k, c.input, got, want) {
 				t.Errorf("%s, %s, %s: the output differs from the Reference's (error: %v)", c.kernel, v.Name, c.name, err)
 			}

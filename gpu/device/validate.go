@@ -3,6 +3,7 @@ package device
 import (
 	"fmt"
 	"math"
+	"slices"
 	"sync/atomic"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
@@ -29,7 +30,7 @@ func (c cpu) check(kernel string, in gpu.Input) error {
 	case gpu.CosineTopK:
 		valid = allPieces(c.areVectors, in.Arrays, in.Operand)
 	case gpu.PageRankStep:
-		valid = gpu.CheckRanks(in) == nil && c.hasValidEdges(in)
+		valid = sumOf(asWords(in.Arrays[:4*in.Fields[0]])) <= gpu.RankOne && c.hasValidEdges(in)
 	case gpu.PageRank, gpu.BFS, gpu.Components:
 		valid = c.hasValidEdges(in)
 	}
@@ -51,13 +52,16 @@ func elementError(kernel string, in gpu.Input) error {
 // allPieces reports whether all words of some arrays are valid. Large arrays are shared between cores.
 func allPieces(valid func([]uint32) bool, arrays ...[]byte) bool {
 	const size = 256 << 10
-	var pieces [][]byte
 	total := 0
 	for _, a := range arrays {
 		total += len(a)
-		for at := 0; at < len(a); at += size {
-			pieces = append(pieces, a[at:min(at+size, len(a))])
-		}
+	}
+	if total <= size { // sharing would take longer than the smallest jobs
+		return !slices.ContainsFunc(arrays, func(a []byte) bool { return !valid(asWords(a)) })
+	}
+	var pieces [][]byte
+	for _, a := range arrays {
+		pieces = slices.AppendSeq(pieces, slices.Chunk(a, size))
 	}
 	var invalid atomic.Bool
 	submission.Share(len(pieces), total, func(i int) {
@@ -84,4 +88,11 @@ func (c cpu) hasValidEdges(in gpu.Input) bool {
 		_, greatest := c.ops.Bounds(ends, math.MaxUint32)
 		return greatest < in.Fields[0]
 	}, in.Ends())
+}
+
+func sumOf(words []uint32) (sum uint64) {
+	for _, w := range words {
+		sum += uint64(w)
+	}
+	return sum
 }

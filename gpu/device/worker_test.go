@@ -5,6 +5,7 @@ package device
 import (
 	"bytes"
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -52,6 +53,8 @@ func faultyShader(fault, source string) string {
 			"fma(x, y, vec4<f32>(bitcast<f32>(params.zero)))", "x * y")
 	case fault == "wrong-integers":
 		pairs = append(pairs, "i < end; i += 256u", "i < end - 1u; i += 256u")
+	case fault == "skips-a-row" && strings.Contains(source, "fn add_square"):
+		pairs = append(pairs, "if (row >= params.m) { return; }", "if (row >= params.m || row == 63u) { return; }")
 	case fault == "does-not-compile":
 		pairs = append(pairs, "fn thin(", "fn thin((")
 	}
@@ -88,14 +91,14 @@ func logPass() {
 	file.WriteString(".")
 }
 
-// On Metal, a pass for each of this search's 1,024 dispatches would block the library.
+// On Metal, a pass for each of this search's 1,025 dispatches would block the library.
 func TestAJobIsOnePass(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "passes")
 	a := untested(t, "LGOS_TEST_WORKER=logs-passes", "LGOS_TEST_PASSES="+log)
 	nodes := sequence(1025, func(i uint32) uint32 { return i })
 	job := Job{Kernel: gpu.BFS, Input: packWords([]uint32{1025, 1024, 0, 1024}, nodes[:1024], nodes[1:])}
-	if p, err := job.lower(); err != nil || len(p.Program.Passes) != 1024 {
-		t.Fatalf("want 1,024 dispatches (error: %v)", err)
+	if p, err := job.lower(); err != nil || len(p.Program.Passes) != 1025 {
+		t.Fatalf("want 1,025 dispatches (error: %v)", err)
 	}
 	for i, timed := range []bool{false, true} {
 		job.Timed = timed
@@ -142,6 +145,23 @@ func TestTimestampsThatCannotBeTrueAreNotUsed(t *testing.T) {
 		got, ok := clock.intervals(c.stamps, 50)
 		if !slices.Equal(got, c.want) || ok != (name == "plausible") || clock.offered != ok {
 			t.Errorf("%s: want %v, got %v, %t", name, c.want, got, ok)
+		}
+	}
+}
+
+// After Direct, the output's buffer already holds what the faulty shader leaves out.
+func TestAnEarlierResultHidesNoSkippedElement(t *testing.T) {
+	s := newShaders(untested(t, "LGOS_TEST_WORKER=skips-a-row"), Options{})
+	k := byName(t, gpu.MatMul)
+	cases := []selfTestCase{newCase(k.Name, inputOfShape(k.Name, [3]uint32{64, 1, 64}, rand.New(rand.NewPCG(1, 1))), "")}
+	for _, c := range []struct {
+		form string
+		want grade
+	}{{gpu.Direct, exact}, {gpu.Tiled, differs}} {
+		v := k.NearestVariant(c.form + gpu.FMA)
+		v.Tile = [3]uint32{} // no other input comes between the two
+		if got := s.try(k, v, cases); got.grade != c.want {
+			t.Errorf("%s: want grade %d, got %+v", v.Name, c.want, got)
 		}
 	}
 }

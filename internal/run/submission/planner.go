@@ -59,10 +59,10 @@ func (p *planner) add(job Job) {
 	s.Work += job.Work
 	placed := make([]*buffer, len(program.Buffers))
 	for i, b := range program.Buffers {
-		placed[i] = p.place(b, job.Operand)
+		placed[i] = p.place(b, job)
 	}
 	contents, offsets := packParams(program.Passes)
-	params := p.place(contents, 0)
+	params := p.place(contents, job)
 	var entries []Entry
 	for i, pass := range program.Passes {
 		entries = entries[:0]
@@ -100,12 +100,9 @@ func packParams(passes []gpu.Pass) (gpu.Buffer, []int) {
 }
 
 // place returns the device's buffer for one of a program, and adds the commands that give it its contents.
-//
-// What the data leaves is cleared even if the shader overwrites it. A buffer often still holds the right result, from the same
-// job in another variant, and a shader that skips an element would then pass its self-test.
-func (p *planner) place(b gpu.Buffer, operand OperandID) *buffer {
+func (p *planner) place(b gpu.Buffer, job Job) *buffer {
 	s := p.next
-	placed, isNew := p.buffers.take(b, operand, p.serial)
+	placed, isNew := p.buffers.take(b, job.Operand, p.serial)
 	if isNew {
 		placed.ID = p.newID()
 		s.Buffers = append(s.Buffers, placed.Buffer)
@@ -121,7 +118,7 @@ func (p *planner) place(b gpu.Buffer, operand OperandID) *buffer {
 		s.sources = append(s.sources, b)
 		s.UploadSize += roundUp(filled, copyAlign)
 	}
-	if filled < b.Size {
+	if filled < b.Size && (!b.Overwritten || job.Scrub) {
 		s.Clears = append(s.Clears, Range{placed.ID, filled, b.Size - filled})
 	}
 	return placed

@@ -25,6 +25,9 @@ type Job struct {
 	Operand OperandID // if it is not 0, the device keeps the buffers that have a Layout
 	Work    uint64    // an executor allows a large job more time
 	Timed   bool      // measure the phases; the job then has a submission to itself
+	// Scrub clears even the buffers that the program overwrites. A buffer often still holds the right result, from the same input
+	// in another variant, and a shader that skips an element would then pass its test.
+	Scrub bool
 }
 
 // Queue runs jobs on an executor. It is safe for concurrent use. Jobs that arrive while the executor is busy share the next

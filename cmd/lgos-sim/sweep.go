@@ -90,7 +90,7 @@ See docs/guide/sweeps.md for an introduction, and docs/reference/sweeps.md for t
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes (default: random, or the scenario's)")
 	fs.IntVar(&f.maxNodes, "max-nodes", 0, "run larger scenarios with this many nodes, if they allow it")
 	fs.StringVar(&f.maxMem, "max-mem", "", "stop a run as unknown if its worker's heap exceeds `SIZE`")
-	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: the newest, or 1 with --only)")
+	fs.IntVar(&f.generator, "generator", 0, "`VERSION` of the generator (default: the newest; with --only,\n1 or the first that has the recipe's theme)")
 	fs.BoolVar(&f.focused, "focused", false, "make only focused runs, of all themes in turn")
 	fs.StringSliceVar(&f.themes, "theme", nil, "make only focused runs of this `THEME`, or of several")
 	fs.BoolVar(&f.failFast, "fail-fast", false, "stop at the first run that fails")
@@ -222,20 +222,18 @@ func (f *sweepFlags) options(stderr io.Writer, args []string) (o search.SweepOpt
 	if err != nil {
 		return o, nil, err
 	}
+	if f.generator == 0 && len(args) == 0 {
+		f.generator = f.defaultGenerator()
+	}
 	themes := f.themes
 	if f.focused && len(themes) == 0 {
-		themes = search.Themes()
-	}
-	only, _ := search.ParseRecipe(f.only)                                    // runOnly reports a malformed one
-	mayBeOldRecipe := f.only != "" && only.Theme() == "" && len(themes) == 0 // the recipes that releases have printed name no generator
-	if f.generator == 0 && len(args) == 0 && !mayBeOldRecipe {
-		f.generator = search.NewestGenerator
+		themes = search.ThemesOf(f.generator)
 	}
 	o = search.SweepOptions{Fresh: f.fresh, Runs: f.runs, For: f.span, Jobs: f.jobs, Ahead: f.ahead, Out: f.out, Repeat: f.repeat}
 	if o.Runs == 0 && o.For == 0 {
 		o.Runs = 200
 		fillsCorpus := f.corpus != "" && !f.directed
-		if f.generator == search.NewestGenerator && f.nodes == 0 && !fillsCorpus { // most of its runs are focused, and take a tenth of the time
+		if f.generator >= search.FocusedGenerator && f.nodes == 0 && !fillsCorpus { // most of its runs are focused, and take a tenth of the time
 			o.Runs = 1500
 		}
 	}
@@ -365,6 +363,21 @@ func (f *sweepFlags) replayArgs(args []string, r search.Recipe) []string {
 	return append(line, f.recipeArgs(args, r)...)
 }
 
+// defaultGenerator returns the version of the generator if none is given, where 0 means 1. A recipe that a user has noted without its
+// generator must keep its meaning, so it gets the first version that has such recipes.
+func (f *sweepFlags) defaultGenerator() int {
+	only, _ := search.ParseRecipe(f.only) // runOnly reports a malformed one
+	switch {
+	case f.only == "":
+		return search.NewestGenerator
+	case only.Theme() != "":
+		return search.FirstGeneratorOf(only.Theme())
+	case f.focused || len(f.themes) > 0:
+		return search.FocusedGenerator
+	}
+	return 0
+}
+
 // recipeArgs returns the flags that name one run of the sweep. They include its generator, because --only alone means
 // generator 1, as it did in the first releases.
 func (f *sweepFlags) recipeArgs(args []string, r search.Recipe) []string {
@@ -382,9 +395,6 @@ func (f *sweepFlags) sayGenerator(p *printer, r search.Recipe) {
 		version, reason = 1, fmt.Sprintf(", the default with --only; that of a sweep is %d", search.NewestGenerator)
 	}
 	p.row("recipe  ", fmt.Sprintf("%s of generator %d%s", r, version, reason))
-	if r.Theme() != "" { // its recipe means the same in every sweep
-		return
-	}
 	sweeps, _ := search.ReadHistory(f.out) // without a history, there is nothing to compare with
 	other := 0
 	for _, s := range sweeps {

@@ -22,9 +22,8 @@ func TestFlagsOfFocusedSweeps(t *testing.T) {
 	}{
 		{flags: sweepFlags{focused: true}, themes: search.Themes()},
 		{flags: sweepFlags{themes: []string{"map", "rooms"}}, themes: []string{"map", "rooms"}},
-		{flags: sweepFlags{only: "map.3"}},
 		{flags: sweepFlags{themes: []string{"room"}}, want: "did you mean rooms"},
-		{flags: sweepFlags{focused: true, generator: 5}, want: "only generator 6"},
+		{flags: sweepFlags{focused: true, generator: 5}, want: "needs generator 6 or later"},
 		{flags: sweepFlags{focused: true, nodes: 20}, want: "2 to 6 hosts"},
 		{flags: sweepFlags{focused: true}, names: []string{"calm-day"}, want: "remove the flag or the names"},
 	} {
@@ -34,6 +33,16 @@ func TestFlagsOfFocusedSweeps(t *testing.T) {
 			t.Errorf("want an error with %q, got %v", c.want, err)
 		case c.want == "" && (err != nil || o.Generator != search.NewestGenerator || !slices.Equal(o.Themes, c.themes)):
 			t.Errorf("want the newest generator with %v, got %d with %v (%v)", c.themes, o.Generator, o.Themes, err)
+		}
+	}
+}
+
+func TestRecipeWithoutGeneratorKeepsItsMeaning(t *testing.T) {
+	for recipe, want := range map[string]int{"17+203": 0, "map.3": 6} {
+		flags := sweepFlags{only: recipe}
+		o, _, err := flags.options(io.Discard, nil)
+		if err != nil || o.Generator != want {
+			t.Errorf("%s: want generator %d, got %d (%v)", recipe, want, o.Generator, err)
 		}
 	}
 }

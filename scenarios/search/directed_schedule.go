@@ -130,7 +130,7 @@ func (d *Director) themes() []string {
 	case len(d.o.Themes) > 0:
 		return slices.Clone(d.o.Themes)
 	}
-	return Themes()
+	return ThemesOf(d.o.version())
 }
 
 // differingBlocks marks the probes of differences. In a function that has none, as a new one or one that has lost a call, any changed

@@ -20,10 +20,21 @@ type Recipe []int
 // themeSlots is the number of themes for which a recipe has room.
 const themeSlots = 64
 
-var themeNames = sync.OnceValue(generate.Themes)
+var themeNames = sync.OnceValue(func() []string { return generate.Themes(NewestGenerator) })
 
 // Themes lists the themes of focused runs, in a fixed order.
 func Themes() []string { return slices.Clone(themeNames()) }
+
+// ThemesOf lists those that a version of the generator has.
+func ThemesOf(generator int) []string {
+	if generator >= NewestGenerator {
+		return Themes()
+	}
+	return generate.Themes(generator)
+}
+
+// FirstGeneratorOf returns the first version of the generator that has a theme, which must be one of Themes.
+func FirstGeneratorOf(theme string) int { return generate.FirstVersionOf(theme) }
 
 // FocusedRecipe returns the recipe of the n-th focused run of a theme, which must be one of Themes.
 func FocusedRecipe(theme string, n int) Recipe {

@@ -35,6 +35,8 @@ var version3Goals = sync.OnceValue(func() []moment { return goalsOf(3) })
 
 var version5Goals = sync.OnceValue(func() []moment { return goalsOf(5) })
 
+var version6Goals = sync.OnceValue(func() []moment { return goalsOf(6) })
+
 // goalsOf lists the coverage goals of a generator from version 3 on.
 func goalsOf(version int) []moment {
 	all := sometimes(slices.Concat(generate.FaultsAfter(version), generate.LimitsAfter(version), generate.StrategiesAfter(version)))
@@ -52,6 +54,8 @@ func (w *Swarm) goals() []moment {
 	switch w.version() {
 	case NewestGenerator:
 		return allGoals()
+	case 6:
+		return version6Goals()
 	case 4, 5: // they have the same kinds, limits and actions
 		return version5Goals()
 	case 3:

@@ -27,7 +27,11 @@ type stream struct{ generate.Stream }
 // graph on 8 to 60 hosts. Version 2 generates small runs of the whole product. Version 3 adds long runs, racing
 // requests, lowered limits and lasting faults. Version 4 adds what operators do and suffer, hostile numbers and contested values.
 // Version 5 draws the times, orders, settings and releases that version 4 fixes. Version 6 adds focused runs.
-const NewestGenerator = generate.FocusedVersion
+// Version 7 adds choices to private tasks.
+const NewestGenerator = generate.NewestVersion
+
+// FocusedGenerator is the first version that has focused runs.
+const FocusedGenerator = generate.FocusedVersion
 
 // Swarm turns recipes into runs. Without Bases it generates random scenarios; otherwise it cycles through Bases, with a
 // new seed each time. The result depends only on its fields and the recipe.
@@ -61,6 +65,9 @@ func (w *Swarm) version() int {
 	return max(1, w.Generator)
 }
 
+// versionOf returns the version of the generator that makes the runs of a theme: the swarm's own, unless that lacks the theme.
+func (w *Swarm) versionOf(theme string) int { return max(w.version(), FirstGeneratorOf(theme)) }
+
 // generatesAll reports whether the scenarios come from version 2 of the generator, or a later one.
 func (w *Swarm) generatesAll() bool { return w.version() >= 2 }
 
@@ -91,7 +98,7 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 	case r.Theme() != "" && !v.generated:
 		return s, set, v, fmt.Errorf("%s is a focused run, which is generated: remove the names of the scenarios", r)
 	case r.Theme() != "":
-		s, _ = generate.Focused(d, r.Theme())
+		s, _ = generate.Focused(d, w.versionOf(r.Theme()), r.Theme())
 		set.Nodes, set.Brief = s.Nodes, true
 	case w.generatesAll():
 		s = generate.Scenario(generate.InTurn{Dice: d, Turn: w.turnOf(r[0])}, w.Generator)
@@ -142,7 +149,7 @@ func (w *Swarm) mutatorOf(r Recipe) *Swarm {
 	if r.Theme() == "" {
 		return w
 	}
-	return &Swarm{Generator: generate.FocusedVersion, Nodes: fixedSize}
+	return &Swarm{Generator: w.versionOf(r.Theme()), Nodes: fixedSize}
 }
 
 // fixedSize stands for any value of Swarm.Nodes, with which mutations change no size.

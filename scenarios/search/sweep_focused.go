@@ -19,12 +19,11 @@ func (w *Swarm) CheckThemes() error {
 		if !slices.Contains(themeNames(), theme) {
 			return errors.New(suggest.Unknown("theme", theme, Themes()))
 		}
+		if first := FirstGeneratorOf(theme); w.version() < first {
+			return fmt.Errorf("the theme %s needs generator %d or later: choose that, and name no scenario", theme, first)
+		}
 	}
-	switch {
-	case len(w.Themes) == 0:
-	case w.version() < generate.FocusedVersion:
-		return fmt.Errorf("only generator %d has focused runs: choose that, and name no scenario", generate.FocusedVersion)
-	case w.Nodes != 0:
+	if len(w.Themes) > 0 && w.Nodes != 0 {
 		return errors.New("focused runs have 2 to 6 hosts: give no number of nodes")
 	}
 	return nil
@@ -40,7 +39,7 @@ func (w *Swarm) firstRecipe(n int) Recipe {
 	case n%broadOneIn == 0:
 		return Recipe{n / broadOneIn} // consecutive numbers cycle through the strategies
 	}
-	return w.focusedInTurn(themeNames(), n-n/broadOneIn, n)
+	return w.focusedInTurn(ThemesOf(w.version()), n-n/broadOneIn, n)
 }
 
 // focusedInTurn returns run n of the theme whose turn it is. The seed decides which begins, so that short sweeps differ.

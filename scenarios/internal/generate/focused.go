@@ -16,7 +16,7 @@ import (
 // do so and what happens to them meanwhile. Its kinds declare their needs as in any generated run, so it too stays within what LGOS
 // promises.
 
-// FocusedVersion is the version of the generator that has focused runs.
+// FocusedVersion is the first version of the generator that has focused runs.
 const FocusedVersion = 6
 
 // focusedDraft is a focused scenario in the making.
@@ -30,8 +30,8 @@ type focusedDraft struct {
 	finish     []func(*spec.Scenario) // what the theme does once the hosts are known
 }
 
-// Focused generates a run of a theme, which must be one of Themes. It also returns the names of the run's patterns.
-func Focused(d needs.Dice, themeName string) (s spec.Scenario, patterns []string) {
+// Focused generates a run of a theme, which must be one of the version's Themes. It also returns the names of the run's patterns.
+func Focused(d needs.Dice, version int, themeName string) (s spec.Scenario, patterns []string) {
 	const maxDraws = 1000 // the rarest choice of a strategy fits about one draw in ten
 	t := themeNamed(themeName)
 	drawn := drawPatterns(d)
@@ -40,7 +40,7 @@ func Focused(d needs.Dice, themeName string) (s spec.Scenario, patterns []string
 	}
 	strategy := t.drawStrategy(d) // before the draws, or those that need many hosts would be rare
 	for range maxDraws {
-		x := &focusedDraft{draft: newDraft(d, FocusedVersion), theme: t, patterns: drawn, hostCounts: []int{2, 3, 3, 3, 4, 4, 4, 5, 6}, adminOneIn: 3}
+		x := &focusedDraft{draft: newDraft(d, version), theme: t, patterns: drawn, hostCounts: []int{2, 3, 3, 3, 4, 4, 4, 5, 6}, adminOneIn: 3}
 		s, fits := x.draw(strategy)
 		if fits {
 			return s, patterns

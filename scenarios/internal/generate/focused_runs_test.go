@@ -185,7 +185,7 @@ func TestThemesReachTheirRequests(t *testing.T) {
 	slow.Skip(t)
 	const runs = 24
 	served := map[string]bool{}
-	for _, theme := range generate.Themes() {
+	for _, theme := range generate.Themes(generate.NewestVersion) {
 		requests, denied, idle := 0, 0, 0
 		for n := range runs {
 			s, _ := focused(theme, n)

@@ -15,7 +15,7 @@ import (
 )
 
 func focused(theme string, n int) (scenarios.Scenario, []string) {
-	return generate.Focused(generate.Stream{Rand: sim.Seed(1).Stream(fmt.Sprint(theme, n))}, theme)
+	return generate.Focused(generate.Stream{Rand: sim.Seed(1).Stream(fmt.Sprint(theme, n))}, generate.NewestVersion, theme)
 }
 
 func focusOf(s *scenarios.Scenario) *workload.Focus {
@@ -26,7 +26,7 @@ func focusOf(s *scenarios.Scenario) *workload.Focus {
 // TestEveryRequestAndStrategyBelongsToATheme goes by the scenarios that the themes generate, since a listed strategy may fit none.
 func TestEveryRequestAndStrategyBelongsToATheme(t *testing.T) {
 	requests, strategies := map[string]bool{}, map[string]bool{}
-	for _, theme := range generate.Themes() {
+	for _, theme := range generate.Themes(generate.NewestVersion) {
 		for _, name := range generate.RequestsOf(theme) {
 			requests[name] = true
 		}
@@ -59,7 +59,7 @@ func TestFocusedRunsAreSmallAndHavePlans(t *testing.T) {
 	if testing.Short() {
 		runs = 8
 	}
-	for _, theme := range generate.Themes() {
+	for _, theme := range generate.Themes(generate.NewestVersion) {
 		for n := range runs {
 			s, patterns := focused(theme, n)
 			if s.Nodes < 2 || s.Nodes > 6 || len(patterns) < 1 || len(patterns) > 2 {
@@ -78,7 +78,7 @@ func TestFocusedRunsAreSmallAndHavePlans(t *testing.T) {
 }
 
 func TestEveryThemeHasEveryPattern(t *testing.T) {
-	for _, theme := range generate.Themes() {
+	for _, theme := range generate.Themes(generate.NewestVersion) {
 		missing := generate.Patterns()
 		for n := 0; n < 60 && len(missing) > 0; n++ {
 			_, patterns := focused(theme, n)

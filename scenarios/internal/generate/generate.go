@@ -15,6 +15,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
+// NewestVersion is the only version of the generator that may still change.
+const NewestVersion = 7
+
 // Omission is a kind that is never generated.
 type Omission struct{ Kind, Why string }
 

@@ -14,7 +14,7 @@ import (
 )
 
 func scenario(n int) scenarios.Scenario {
-	return generate.Scenario(generate.Stream{Rand: sim.Seed(1).Stream(fmt.Sprint(n))}, 6)
+	return generate.Scenario(generate.Stream{Rand: sim.Seed(1).Stream(fmt.Sprint(n))}, generate.NewestVersion)
 }
 
 func TestEveryKindIsGenerated(t *testing.T) {

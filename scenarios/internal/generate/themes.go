@@ -13,8 +13,9 @@ import (
 
 // theme is a part of the node at which a focused run aims.
 type theme struct {
-	name string
-	add  func(*focusedDraft) // chooses the subjects, and requires what every run of the theme has
+	name  string
+	since int                 // the first version of the generator that has it, if that is later than FocusedVersion
+	add   func(*focusedDraft) // chooses the subjects, and requires what every run of the theme has
 
 	strategies []string // some of its runs have one of these
 	work       []string // and one of these workloads
@@ -112,15 +113,20 @@ func themes() []theme {
 	}
 }
 
-// Themes lists the names of the themes, in their fixed order.
-func Themes() (names []string) {
+// Themes lists the names of the themes that a version of the generator has, in their fixed order.
+func Themes(version int) (names []string) {
 	for _, t := range themes() {
-		names = append(names, t.name)
+		if t.since <= version {
+			names = append(names, t.name)
+		}
 	}
 	return names
 }
 
-func themeNamed(name string) *theme { return &themes()[slices.Index(Themes(), name)] }
+// FirstVersionOf returns the first version of the generator that has a theme.
+func FirstVersionOf(themeName string) int { return max(FocusedVersion, themeNamed(themeName).since) }
+
+func themeNamed(name string) *theme { return &themes()[slices.Index(Themes(NewestVersion), name)] }
 
 // drawStrategy returns the kind of a run's strategy, or "". The more strategies a theme lists, the more of its runs have one.
 func (t *theme) drawStrategy(d needs.Dice) string {

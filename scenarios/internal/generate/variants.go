@@ -77,6 +77,7 @@ var variantCycles = map[int]func() []variant{
 	4: sync.OnceValue(func() []variant { return newVariantCycle(4) }),
 	5: sync.OnceValue(func() []variant { return newVariantCycle(5) }),
 	6: sync.OnceValue(func() []variant { return newVariantCycle(6) }),
+	7: sync.OnceValue(func() []variant { return newVariantCycle(7) }),
 }
 
 // newVariantCycle lists every variant at least once, and every strategy at least twice as often as its weight.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
@@ -81,7 +82,7 @@ func (f *gpuFlags) check() error {
 		return fmt.Errorf("--size and --shape: give at most %d sizes", maxSizes)
 	}
 	for _, text := range f.shapes {
-		shape, err := bench.ParseGPUShape(text)
+		shape, err := gpu.ParseShape(text)
 		if err != nil {
 			return fmt.Errorf("--shape: %w", err)
 		}

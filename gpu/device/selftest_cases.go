@@ -74,17 +74,11 @@ func inputOfShape(kernel string, shape [3]uint32, rng *rand.Rand) []byte {
 		}
 		return asBytes(all)
 	}
-	float := func() uint32 { return math.Float32bits(float32(int32(rng.Uint32())>>12) / (1 << 19)) }
 	nodes, edges := shape[0], shape[1]
 	node := func() uint32 { return rng.Uint32N(nodes) }
 	switch kernel {
-	case gpu.MatMul:
-		return words(shape[1]*(shape[0]+shape[2]), shape[:], float)
-	case gpu.MatMulInt8:
-		size := shape[1] * (shape[0] + shape[2])
-		return words((size+3)/4, shape[:], rng.Uint32)[:12+size]
-	case gpu.CosineTopK:
-		return words((shape[0]+1)*shape[1], shape[:], float)
+	case gpu.MatMul, gpu.MatMulInt8, gpu.CosineTopK:
+		return gpu.Shape(shape).Random(kernel, rng)
 	case gpu.PrefixSum:
 		return words(shape[0], shape[:1], rng.Uint32)
 	case gpu.Histogram:

@@ -27,7 +27,7 @@ type GPUOptions struct {
 	Browser bool  // also time the device Browser
 	Sizes   []int // numbers in an input, or messages, texts or tokens, each lowered to a kernel's limit; none means the customary jobs
 	// Shapes are jobs of the matrix products, and of cosine.topk if Kernels names it. Without Sizes, they are the only jobs.
-	Shapes []GPUShape
+	Shapes []gpu.Shape
 
 	Variant string // the only shader variant to try, as in device.Options; empty means the fastest that passes the self-test
 	Adapter string // the WebGPU adapter, as in device.Options

@@ -15,7 +15,7 @@ import (
 // gpuJob is one input that the benchmark times.
 type gpuJob struct {
 	size    int    // about how many numbers or messages it has; it names the job's rows in baselines
-	dims    string // the GPUShape, if it has one; it then names the rows in place of size
+	dims    string // the gpu.Shape, if it has one; it then names the rows in place of size
 	input   []byte
 	perCore bool // the CPU and the libraries are also timed on one core
 	sized   bool // it is one of sizedJobs

@@ -13,7 +13,7 @@ import (
 
 // Both shapes have the same number of elements, and one side of each is beyond a task's limit.
 func TestGPUShapesAreJobsOfTheirOwn(t *testing.T) {
-	shapes := []GPUShape{{2, 3, 1100}, {1100, 3, 2}, {2, 3, 1100}}
+	shapes := []gpu.Shape{{2, 3, 1100}, {1100, 3, 2}, {2, 3, 1100}}
 	table, err := GPU(GPUOptions{Least: time.Nanosecond, Devices: []string{device.CPU}, Shapes: shapes})
 	if err != nil {
 		t.Fatal(err)
@@ -35,7 +35,7 @@ func TestGPUShapesAreJobsOfTheirOwn(t *testing.T) {
 func TestASampleOfALargeProductIsFromTheReference(t *testing.T) {
 	for _, kernel := range []string{gpu.MatMul, gpu.MatMulInt8} {
 		k, _ := gpu.FindLarge(kernel)
-		input := shapedJob(kernel, GPUShape{70, 9, 1500}).input
+		input := shapedJob(kernel, gpu.Shape{70, 9, 1500}).input
 		right, _, _ := k.Reference(input)
 		want, err := expectLargeProduct(k, input)
 		if err != nil || !want.isEqual(right) || len(want.sample) < 4*(sampledLines-2)*(sampledLines-2) {
@@ -48,18 +48,18 @@ func TestASampleOfALargeProductIsFromTheReference(t *testing.T) {
 	}
 }
 
-func FuzzParseGPUShape(f *testing.F) {
+func FuzzShape(f *testing.F) {
 	for _, text := range []string{"32x768x3072", "1 × 2 × 3", "1x2", "1x2x3x4", "4294967296x1x1"} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		shape, err := ParseGPUShape(text)
+		shape, err := gpu.ParseShape(text)
 		if err != nil {
 			return
 		}
-		if again, err := ParseGPUShape(shape.String()); err != nil || again != shape {
+		if again, err := gpu.ParseShape(shape.String()); err != nil || again != shape {
 			t.Errorf("%q gives %v, and then %v (error: %v)", text, shape, again, err)
 		}
-		_ = GPUOptions{Shapes: []GPUShape{shape}}.CheckShapes()
+		_ = GPUOptions{Shapes: []gpu.Shape{shape}}.CheckShapes()
 	})
 }

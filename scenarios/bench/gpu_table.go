@@ -27,7 +27,7 @@ type GPURow struct {
 
 	Spread Spread `json:"spread,omitzero"`
 
-	Dims      string  `json:"dims,omitempty"`      // the job's GPUShape, if it is one of GPUOptions.Shapes
+	Dims      string  `json:"dims,omitempty"`      // the job's gpu.Shape, if it is one of GPUOptions.Shapes
 	Shape     string  `json:"shape,omitempty"`     // the input's dimensions, in words
 	Backend   string  `json:"backend,omitempty"`   // such as AVX2 or Vulkan
 	Software  bool    `json:"software,omitempty"`  // the adapter is a software renderer

@@ -23,7 +23,8 @@ type Tasks struct {
 	Tasks      int      `yaml:"tasks"`                // total number of tasks
 	Burst      int      `yaml:"burst,omitempty"`      // tasks that a requester submits within a few milliseconds; 0 means 1
 	Size       int      `yaml:"size,omitempty"`       // size of an input, in the compute kernel's own unit; 0 means 16
-	Kernels    []string `yaml:"kernels,omitempty"`    // jobs, or analyses such as analyze_ranks, of which each task takes one at random; empty means all built-in compute kernels that can run the steps
+	Shape      string   `yaml:"shape,omitempty"`      // instead of size, the sides of every task, as in 32x768x3072: m, k and n of a matrix product, or n, dim and k of cosine.topk
+	Kernels    []string `yaml:"kernels,omitempty"`    // jobs, or analyses such as analyze_ranks, of which each task takes one at random; empty means all built-in compute kernels that can run the steps, or matmul.f32 if there is a shape
 
 	Verify     []string      `yaml:"verify,omitempty"`     // strategies, of which each task takes one at random: quorum, adaptive, spot-check, validator or bisection; empty means quorum
 	Quorum     int           `yaml:"quorum,omitempty"`     // agreeing results that the quorum strategy needs; 0 means 2
@@ -94,7 +95,7 @@ func (*Tasks) options(all []Spec) []Option {
 	if total == nil {
 		return nil
 	}
-	return append(total, sizeOption(all))
+	return append(total, sizeOption(all), shapeOption(all))
 }
 
 // sizeOption sets the size in all tasks workloads, of which there must be one. It has no default if they differ.
@@ -110,7 +111,7 @@ func sizeOption(all []Spec) Option {
 		present = strconv.Itoa(sizes[0])
 	}
 	return Option{"size", "size of a private task's input, in the compute kernel's own unit", present, func(all []Spec, v string) error {
-		if v == present {
+		if v == present && !slices.ContainsFunc(all, hasShape) {
 			return nil
 		}
 		size, err := parseInt(v)
@@ -120,7 +121,7 @@ func sizeOption(all []Spec) Option {
 		for i, s := range all {
 			if t, ok := s.(*Tasks); ok {
 				sized := *t
-				sized.Size = size
+				sized.Size, sized.Shape = size, ""
 				all[i] = &sized
 			}
 		}
@@ -130,7 +131,7 @@ func sizeOption(all []Spec) Option {
 
 func (t *Tasks) Deeds() (int, error) {
 	return t.Tasks, cmp.Or(checkRange("tasks", t.Tasks, maxPrivateTasks), checkRange("burst", t.Burst, maxPrivateTasks),
-		checkRange("size", t.Size, maxInputSize), t.checkRequest(), t.checkTerms())
+		checkRange("size", t.Size, maxInputSize), t.checkShape(), t.checkRequest(), t.checkTerms())
 }
 
 // Claims implements Claimer.
@@ -176,7 +177,7 @@ func (t *Tasks) requesterScripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	kernels := t.kernels()
 	for _, s := range seats {
 		for _, space := range s.Spaces {
-			source, err := newTaskSource(r.Uint64(), kernels, cmp.Or(t.Size, 16))
+			source, err := newTaskSource(r.Uint64(), kernels, cmp.Or(t.Size, 16), t.Shape)
 			if err != nil {
 				return nil, err
 			}

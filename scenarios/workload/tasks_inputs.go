@@ -32,18 +32,24 @@ func inputGenerators() map[string]inputGenerator {
 type taskSource struct {
 	seed       uint64
 	size       int
+	shape      string // if it is not empty, it replaces size
 	names      []string
 	generators []inputGenerator // parallel to names
 }
 
-func newTaskSource(seed uint64, names []string, size int) (taskSource, error) {
-	s := taskSource{seed: seed, size: size, names: names}
+func newTaskSource(seed uint64, names []string, size int, shape string) (_ taskSource, err error) {
+	s := taskSource{seed: seed, size: size, shape: shape, names: names}
 	if len(names) == 0 {
 		return s, fmt.Errorf("kernels: name at least one")
 	}
 	table := inputGenerators()
 	for _, name := range names {
 		generate := table[name]
+		if shape != "" {
+			if generate, err = shapedGenerator(name, shape); err != nil {
+				return s, err
+			}
+		}
 		if generate == nil {
 			k, ok := gpu.Find(name)
 			if !ok {
@@ -64,11 +70,13 @@ func (s *taskSource) taskAt(at time.Duration) (name string, input []byte, r *ran
 }
 
 func (s *taskSource) args() []sim.Arg {
-	return []sim.Arg{
+	list := argList{
 		{Name: "seed", Value: strconv.FormatUint(s.seed, 16)},
 		{Name: "kernels", Value: strings.Join(s.names, " ")},
 		{Name: "size", Value: strconv.Itoa(s.size)},
 	}
+	list.addWords("shape", s.shape)
+	return list
 }
 
 func parseTaskSource(a args) (taskSource, error) {
@@ -83,13 +91,16 @@ func parseTaskSource(a args) (taskSource, error) {
 	if err != nil {
 		return taskSource{}, err
 	}
-	return newTaskSource(seed, strings.Fields(a.text("kernels")), size)
+	return newTaskSource(seed, strings.Fields(a.text("kernels")), size, a.text("shape"))
 }
 
 // kernels returns the names of the workload's jobs.
 func (t *Tasks) kernels() []string {
 	if len(t.Kernels) > 0 {
 		return t.Kernels
+	}
+	if t.Shape != "" {
+		return []string{gpu.MatMul}
 	}
 	var names []string
 	for _, k := range gpu.All() {

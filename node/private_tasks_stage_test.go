@@ -38,6 +38,7 @@ type taskStage struct {
 	runs    map[*peer]int
 	notes   map[string]int // of the requester, by text
 	cheats  func(*peer, []byte) bool
+	fails   func(*peer, []byte) bool
 	onFrame func(*peer, taskMessage) (drop bool)
 	parked  []flight // results of jobs, while paused
 	paused  bool
@@ -91,7 +92,11 @@ func (g *taskStage) onEffect(p *peer, e step.Effect) bool {
 		if g.cheats != nil && g.cheats(p, e.Input) {
 			out[0]++
 		}
-		if f := (flight{p, p.life, &step.JobDone{ID: e.ID, Out: out}}); g.paused {
+		done := &step.JobDone{ID: e.ID, Out: out}
+		if g.fails != nil && g.fails(p, e.Input) {
+			done = &step.JobDone{ID: e.ID, Err: "the job has failed"}
+		}
+		if f := (flight{p, p.life, done}); g.paused {
 			g.parked = append(g.parked, f)
 		} else {
 			g.flights = append(g.flights, f)

@@ -20,9 +20,22 @@ type hostKey struct{}
 type hostFunctions struct {
 	keyOf   func(step.Addr) op.Key
 	ed25519 op.Ed25519
+	kernels map[string]step.KernelInfo
 }
 
 func hostOf(ctx context.Context) hostFunctions { return ctx.Value(hostKey{}).(hostFunctions) }
+
+// checkInput says why a job's input is invalid, or returns "".
+func (h hostFunctions) checkInput(job string, input []byte) string {
+	check := h.kernels[job].Check
+	if check == nil {
+		return ""
+	}
+	if err := check(input); err != nil {
+		return err.Error()
+	}
+	return ""
+}
 
 // instantiateImports provides the module "lgos". All arguments are addresses, lengths and the like, of type i32.
 func instantiateImports(ctx context.Context, r wazero.Runtime) error {
@@ -52,6 +65,10 @@ func instantiateImports(ctx context.Context, r wazero.Runtime) error {
 	add("address_key", 2, 0, func(ctx context.Context, m memory, a []uint64) {
 		key := hostOf(ctx).keyOf(step.Addr(a[0]))
 		copy(m.at(a[1], uint64(len(key))), key[:])
+	})
+	add("check_input", 6, 1, func(ctx context.Context, m memory, a []uint64) {
+		why := hostOf(ctx).checkInput(string(m.at(a[0], a[1])), m.at(a[2], a[3]))
+		a[0] = uint64(copy(m.at(a[4], a[5]), why))
 	})
 	_, err := host.Instantiate(ctx)
 	return err

@@ -36,12 +36,16 @@ func (b *Build) Check(cfg node.Config) error {
 func (p *Process) start() {
 	setup, err := encodeSetup(p.config)
 	p.must(err)
-	host := hostFunctions{keyOf: p.config.Signaling.KeyOf, ed25519: p.config.Store.Ed25519()}
+	host := hostFunctions{keyOf: p.config.Signaling.KeyOf, ed25519: p.config.Store.Ed25519(), kernels: p.config.Kernels}
 	p.instance, err = p.build.instantiate(context.WithValue(context.Background(), hostKey{}, host))
 	p.must(err)
 	m := p.instance.module
 	p.step, p.inspect = m.ExportedFunction("lgos_step"), m.ExportedFunction("lgos_inspect")
-	_, err = p.instance.call(m.ExportedFunction("lgos_new"), setup)
+	create := m.ExportedFunction("lgos_new_checking")
+	if create == nil { // up to v0.7
+		create = m.ExportedFunction("lgos_new")
+	}
+	_, err = p.instance.call(create, setup)
 	p.must(err)
 }
 

@@ -7,7 +7,13 @@ type KernelInfo struct {
 	Tolerance float64 // the greatest absolute difference, unless Compare is CompareExact
 	Iterable  bool    // an output is a valid input, so that a task may have many steps
 	Unstable  bool    // honest devices can disagree beyond any tolerance, so a difference is no evidence
+
+	Check InputCheck `cbor:"-" json:"-"` // nil if only computing the job shows whether its input is valid
 }
+
+// InputCheck returns the error with which every device would refuse a job's input, or nil. It depends on nothing else, and takes
+// about as long as hashing the input.
+type InputCheck func(input []byte) error
 
 // Kinds of jobs.
 const (

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/run/jobinput"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -29,7 +30,7 @@ func Kernels() map[string]step.KernelInfo {
 			table[job] = step.KernelInfo{Kind: step.KindInference, Compare: step.CompareTolerance, Tolerance: gpu.EmbeddingTolerance}
 		}
 	}
-	return table
+	return jobinput.WithChecks(table)
 }
 
 // maxPublicInput is the largest input of a public task. Its workers' results are compared byte for byte, whatever the job.

@@ -84,6 +84,11 @@ func (v *privateTasks) unaskedDefect(t *task) *truth.KnownGap {
 	return truth.GapIn(v.History.Truth.Host(t.host), v.hosts[t.host].life, truth.RedrawsFailedWorkers)
 }
 
+// brokenDeviceDefect returns the known defect that explains why failed devices cost a private task its retries, or nil.
+func (v *privateTasks) brokenDeviceDefect(t *task) *truth.KnownGap {
+	return truth.GapIn(v.History.Truth.Host(t.host), v.hosts[t.host].life, truth.RetriesLostDevices)
+}
+
 // closedLinkDefect returns the known defect that explains why a worker's answer was not sent, or nil.
 func (v *privateTasks) closedLinkDefect(worker sim.HostID, s *service) *truth.KnownGap {
 	host, life := v.History.Truth.Host(worker), v.hosts[worker].life

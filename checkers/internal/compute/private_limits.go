@@ -218,6 +218,9 @@ func (v *privateTasks) onJobDone(e *sim.Event, h *taskHost, done *step.JobDone) 
 	v.onServiceJobDone(h, j, done)
 	delete(h.jobs, done.ID)
 	h.failed = h.failed || done.Err != ""
+	if j.own && j.attempt != nil && done.Err != "" {
+		j.attempt.noteFailedJob()
+	}
 	j.to, h.activeAt = e.Now.Mono, e.Key.At
 	if j.assigned != nil {
 		j.assigned.unwanted = v.consents[hostSpace{e.Host, j.space}] != allowed

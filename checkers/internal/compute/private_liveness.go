@@ -330,10 +330,14 @@ func (v *privateTasks) offers(host sim.HostID, t *task, since time.Duration) boo
 }
 
 // checkRetriesUsed checks that a task ran out of retries through attempts that may fail: not those that reached a
-// willing, honest worker who had time for them, unless its result disagreed with another.
+// willing, honest worker who had time for them, unless its result disagreed with another, nor those on a broken device.
 func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.Duration) {
-	excused := 0
+	excused, broken := 0, 0
 	for _, a := range t.attempts[t.first:] {
+		if a.hadBrokenDevice {
+			broken++
+			continue
+		}
 		w := &v.hosts[a.peer]
 		idle := len(w.jobs) == 0 && w.activeAt < a.at+t.lease()/2 && t.lease() > 4*v.crossing(t.host, a.peer)+2*slack
 		if a.peer == 0 || len(a.results) > 0 || !a.delivered || v.History.Truth.Disturbed(a.at-v.History.Truth.Net.DownMax, now) ||
@@ -345,6 +349,9 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 	if excused > t.spec.Retries || t.strategy() == model.VerifyBisection && t.results > 1 {
 		v.p.justifiedFailure.Check()
 		return
+	}
+	if excused+broken > t.spec.Retries {
+		at = at.Known(v.brokenDeviceDefect(t))
 	}
 	v.deaths = append(v.deaths, death{v.p.justifiedFailure, t, t.job, at.Want("more than %d", t.spec.Retries).Got("%d", excused),
 		"ran out of retries, although too few of its attempts had a reason to fail",

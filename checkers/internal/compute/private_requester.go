@@ -92,13 +92,14 @@ type attempt struct {
 	epochs   []byte // the same, in a sealed space
 	input    []byte // as far as it was sent in chunks, for an analysis
 
-	results   []*result
-	delivered bool
-	declined  string      // the reason
-	lacks     model.Lacks // of its worker, when the requester learned that it had declined
-	cancelled bool
-	replaced  bool // a worker was drawn while it gave no sign of life; a later sign does not revive it
-	started   int  // steps
+	results         []*result
+	delivered       bool
+	declined        string      // the reason
+	hadBrokenDevice bool        // its device failed on a valid input, and the requester learned that in time
+	lacks           model.Lacks // of its worker, when the requester learned that it had declined
+	cancelled       bool
+	replaced        bool // a worker was drawn while it gave no sign of life; a later sign does not revive it
+	started         int  // steps
 
 	traffic         traffic
 	inputStuckAfter time.Duration // while its worker pulls the input: when it may drop the job for lack of progress; else 0
@@ -164,6 +165,9 @@ func (a *attempt) awaited(now time.Duration) bool {
 	wanted := t.state == taskOpen && a.at >= t.began || a.role == step.TaskProbed
 	return wanted && !a.isReplaceable(now) && !a.cancelled && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
 }
+
+// noteFailedJob records that the requester has learned in time that an attempt's job has failed.
+func (a *attempt) noteFailedJob() { a.hadBrokenDevice = a.task.info.Check != nil }
 
 // isReplaceable reports whether the worker has been silent for so long that the requester may give its place to another.
 func (a *attempt) isReplaceable(now time.Duration) bool {
@@ -336,6 +340,9 @@ func (v *privateTasks) requesterReceived(e *sim.Event, h *taskHost, peer sim.Hos
 	t := a.task
 	switch m.Type {
 	case "decline":
+		if a.awaited(now) && m.Reason == "failed" {
+			a.noteFailedJob()
+		}
 		a.declined = cmp.Or(a.declined, m.Reason, "unknown")
 		a.lacks = v.History.LacksOf(peer)
 		v.closeAttempt(h, a, now)

@@ -2,8 +2,10 @@ package truth
 
 import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 
-// The defects of private tasks in v0.2 to v0.6.
+// The defects of private tasks in v0.2 to v0.7.
 const (
+	AcceptsInvalidInputs Gap = "accepts-invalid-inputs"
+	RetriesLostDevices   Gap = "retries-lost-devices"
 	AnswersOnClosedLink  Gap = "answers-on-closed-link"
 	DeadlinesIgnoreSleep Gap = "deadlines-ignore-sleep"
 	TasksIgnoreCredit    Gap = "tasks-ignore-credit"
@@ -38,6 +40,18 @@ func taskDefects() (rows []KnownGap) {
 			What:       "loses a job's answer if a copy of the job arrives on a link that then closes, and it or the requester is older than node release 6",
 			Properties: []string{"compute/task-worker-serves"},
 			Instead:    "The requester assigns the job again when its lease ends.",
+		})
+	}
+	for _, build := range []string{released.V02, released.V03, released.V04, released.V05, released.V06, released.V07} {
+		rows = append(rows, KnownGap{
+			Gap: RetriesLostDevices, Build: build, FixedIn: "after " + released.V07,
+			What:       "spends a private task's retries on devices that have failed",
+			Properties: []string{"compute/task-justified-failure"},
+			Instead:    "Each such failure costs at most one retry.",
+		}, KnownGap{
+			Gap: AcceptsInvalidInputs, Build: build, FixedIn: "after " + released.V07,
+			What:    "accepts a private task whose input is invalid",
+			Instead: "The task ends without a result.",
 		})
 	}
 	return rows

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/jobinput"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/kernel"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -110,7 +111,7 @@ func (s *Setup) Config() (node.Config, error) {
 		Spaces: []node.Space{{Genesis: s.Genesis, Contacts: s.Beacons}},
 		Fanout: fanout, Period: release.Timing().GossipPeriod, Heads: heads, Receipts: receipts, Jobs: jobs,
 		Membership: overlay.Membership{Active: activeView, Passive: passiveView, Cycle: release.Timing().ShuffleCycle}, RollbackWindow: -1,
-		Profile: s.Profile, Kernels: s.Kernels, Models: s.Models, Agents: s.Agents, Files: node.FileLimits(s.Files),
+		Profile: s.Profile, Kernels: jobinput.WithChecks(s.Kernels), Models: s.Models, Agents: s.Agents, Files: node.FileLimits(s.Files),
 		Signaling: overlay.Signaling{Services: s.Services(), Address: overlay.Address{
 			Key: ed25519.NewKeyFromSeed(s.AddressSeed), Issuer: op.Key(s.Issuer), Self: s.Address, Certificate: s.Certificate,
 		}},

@@ -291,8 +291,7 @@ func (ts *Tasks) decline(a *assignment, reason string) {
 	if a.peer != 0 {
 		ts.reply(a, message{Type: msgDecline, Reason: reason})
 	} else if own := ts.attempts[a.id]; own != nil {
-		ts.suspectErasure(own)
-		ts.fail(own, true)
+		ts.onOwnDecline(own, reason)
 	}
 }
 

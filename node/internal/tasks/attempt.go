@@ -230,13 +230,7 @@ func (ts *Tasks) fromWorker(a *attempt, m *message) {
 	ts.markPresent(a.worker.terms.Addr)
 	switch asked := a.question.Type; {
 	case m.Type == msgDecline:
-		if a.worker.retryAt = ts.now.Mono + timing.TaskDeclined; m.Reason == declineBusy {
-			a.worker.retryAt = ts.now.Mono + timing.TaskBusy
-		}
-		if m.Reason == declineFailed {
-			ts.suspectErasure(a)
-		}
-		ts.fail(a, m.Reason == declineFailed || m.Reason == declineModel || asked != msgAssign)
+		ts.onDecline(a, m.Reason)
 	case m.Type == msgWantInput && asked == msgAssign:
 		chunk, progress := a.upload.chunk(a.input, m.Offset)
 		if progress {

@@ -104,7 +104,10 @@ func (ts *Tasks) capable(t *task, w *worker) bool {
 		ts.cfg.Compute.Consents(t.space.log, w.op.Device) && ts.cfg.Host.May(t.space.log, w.owner.identity, op.ComputeResult)
 }
 
-func (ts *Tasks) available(w *worker) bool { return w.load < maxLoad && ts.now.Mono >= w.retryAt }
+func (ts *Tasks) available(t *task, w *worker) bool { return w.load < maxLoad && !ts.backsOff(t, w) }
+
+// backsOff reports whether a worker has just declined or failed a job, so that a task is not given to it.
+func (ts *Tasks) backsOff(t *task, w *worker) bool { return ts.now.Mono < max(w.retryAt, t.avoided[w]) }
 
 // eligibleDevice returns a random one of a user's devices that may be given a task now, or nil.
 func (ts *Tasks) eligibleDevice(t *task, o *owner) *worker {
@@ -114,7 +117,7 @@ func (ts *Tasks) eligibleDevice(t *task, o *owner) *worker {
 	var eligible []*worker
 	for _, w := range o.devices {
 		suits := len(t.spec.Devices) == 0 || slices.Contains(t.spec.Devices, w.terms.Profile)
-		if suits && ts.available(w) && !ts.validates(t.space, w) && ts.capable(t, w) {
+		if suits && ts.available(t, w) && !ts.validates(t.space, w) && ts.capable(t, w) {
 			eligible = append(eligible, w)
 		}
 	}
@@ -185,7 +188,8 @@ func (ts *Tasks) validatorsFor(t *task) (validators []*worker) {
 // canRefereeItself reports whether the node may and can recompute a task.
 func (ts *Tasks) canRefereeItself(t *task) bool {
 	_, local := ts.kernel(t.spec.Name)
-	return t.spec.Verify != Validator && (local || ts.cfg.Profile != "")
+	hasDevice := ts.cfg.Profile != "" && ts.now.Mono >= ts.ownRetryAt
+	return t.spec.Verify != Validator && (local || hasDevice)
 }
 
 // hasReferee reports whether a dispute about a task could be decided.

@@ -43,7 +43,9 @@ func (ts *Tasks) dispatch() {
 		blocked := fresh && (slices.Contains(exhausted, p) || ts.crowded())
 		isPaused := t.user != user || ts.now.Mono < t.pin.pauseUntil
 		if !isPaused && !ts.isOverdue(t) && !blocked {
-			if ts.staff(t); len(t.attempts) == 0 && t.wantsWorkers > 0 && len(t.spec.Devices) == 0 {
+			ts.staff(t)
+			takesAnyWorker := len(t.spec.Devices) == 0 && len(t.avoided) == 0
+			if len(t.attempts) == 0 && t.wantsWorkers > 0 && takesAnyWorker {
 				exhausted = append(exhausted, p)
 			}
 		}
@@ -80,7 +82,7 @@ func (ts *Tasks) staff(t *task) {
 
 // refer gives a task, or its disputed step, to a validator or else to the node's own device.
 func (ts *Tasks) refer(t *task) {
-	validators := slices.DeleteFunc(ts.validatorsFor(t), func(w *worker) bool { return !ts.available(w) })
+	validators := slices.DeleteFunc(ts.validatorsFor(t), func(w *worker) bool { return !ts.available(t, w) })
 	a := &attempt{task: t, worker: ts.pick(validators), job: t.job, input: t.spec.Input}
 	if a.worker == nil && !ts.prefersItself(t) {
 		return
@@ -95,7 +97,7 @@ func (ts *Tasks) refer(t *task) {
 // prefersItself reports whether the node referees a task itself rather than wait for a validator, whose ruling would
 // bind everybody. It waits only for one that is busy with this node's attempts.
 func (ts *Tasks) prefersItself(t *task) bool {
-	return ts.canRefereeItself(t) && !slices.ContainsFunc(ts.validatorsFor(t), func(w *worker) bool { return ts.now.Mono >= w.retryAt })
+	return ts.canRefereeItself(t) && !slices.ContainsFunc(ts.validatorsFor(t), func(w *worker) bool { return !ts.backsOff(t, w) })
 }
 
 // chance is true with a probability in per mille.

@@ -104,6 +104,17 @@ func (s *Spec) complete(k step.KernelInfo) error {
 	return cmp.Or(s.completeComparator(k), s.completeStrategy())
 }
 
+// checkInput refuses an input that no worker could compute.
+func checkInput(k step.KernelInfo, s *Spec) error {
+	if k.Check == nil {
+		return nil
+	}
+	if err := k.Check(s.Input); err != nil {
+		return fmt.Errorf("input: %w", err)
+	}
+	return nil
+}
+
 // completeComparator allows a task to loosen its kernel's comparator. A tighter one would set honest workers at odds.
 func (s *Spec) completeComparator(k step.KernelInfo) error {
 	s.Compare, s.Tolerance = cmp.Or(s.Compare, k.Compare), cmp.Or(s.Tolerance, k.Tolerance)

@@ -61,6 +61,7 @@ type requesterState struct {
 	replaced    []*attempt // the latest whose workers were out of reach
 	absent      []*worker  // those that have an absence
 	busyWorkers int
+	ownRetryAt  time.Duration // the node's own device has failed, and referees nothing before this time
 	unpublished []*unpublished
 	store
 }
@@ -82,8 +83,9 @@ type task struct {
 	forgetAt erasureLimit
 	pin      pin
 
-	attempts     []*attempt // of workers, except those that failed
-	tried        []*owner   // the users of the attempts that failed, each once
+	attempts     []*attempt                // of workers, except those that failed
+	tried        []*owner                  // the users of the attempts that failed, each once
+	avoided      map[*worker]time.Duration // until when it does not draw the workers at which its job has failed
 	referee      *attempt
 	dispute      *dispute
 	failures     uint32
@@ -117,6 +119,10 @@ func (ts *Tasks) Submit(l *journal.Log, spec Spec, watch func(Update)) (ID, erro
 func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func(Update)) (id ID, err error) {
 	info, local := ts.kernel(spec.Name)
 	if err := cmp.Or(spec.complete(info), ts.MaySubmit(l), ts.checkLink(l, &spec)); err != nil {
+		return id, err
+	}
+	if err := checkInput(info, &spec); err != nil {
+		ts.out.Cost += op.HashCost(len(spec.Input)) // newTask charges that of a valid one
 		return id, err
 	}
 	choosesVersion := local && !ts.cfg.Local.NamesVersion(spec.Input)
@@ -306,6 +312,7 @@ func (ts *Tasks) dropAttempts(t *task) {
 	ts.dropDispute(t)
 	ts.replaced = slices.DeleteFunc(ts.replaced, func(a *attempt) bool { return a.task == t })
 	t.attempts, t.wantsWorkers, t.wantsReferee = nil, 0, false
+	t.avoided = nil
 }
 
 // reopen runs a finished task again. It keeps the old output, so that a different one is checked.

@@ -9,3 +9,8 @@ import (
 func offersLink(h *model.History, r *model.Request) bool {
 	return r.OffersLink() && truth.GapIn(h.Truth.Host(r.Host), r.Life, truth.IgnoresDeviceField) == nil
 }
+
+// checksInputs reports whether the release of a request's host checks the input of a private task.
+func checksInputs(h *model.History, r *model.Request) bool {
+	return truth.GapIn(h.Truth.Host(r.Host), r.Life, truth.AcceptsInvalidInputs) == nil
+}

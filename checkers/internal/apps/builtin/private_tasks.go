@@ -129,7 +129,7 @@ func optionMeanings() apps.Meanings {
 		"priority": "from 0 to 9; higher runs first",
 		"quorum":   "agreeing workers that the quorum strategy needs, from 1 to 16; 2 if absent",
 		"referee":  "none makes the adaptive strategy resolve a disagreement by more workers; auto if absent",
-		"retries":  "failed attempts after which the task fails, from 0 to 64; 8 if absent",
+		"retries":  "failed attempts after which the task fails, without those on broken devices, from 0 to 64; 8 if absent",
 		"today":    "with for_task, the day from which open tasks are scheduled",
 		"verify":   "verification strategy: quorum (if absent), adaptive, spot-check, validator or bisection",
 	}
@@ -205,7 +205,24 @@ func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (s
 	if !ok {
 		return "", false
 	}
-	return specCanRun(f, r, &spec)
+	why, allowed := specCanRun(f, r, &spec)
+	if invalid := invalidInput(f, r, &spec); why == "" && invalid != "" {
+		return invalid, false
+	}
+	return why, allowed
+}
+
+// invalidInput says why a node must refuse a task's input, or returns "".
+func invalidInput(f *apps.Facts, r *model.Request, spec *model.TaskSpec) string {
+	check := f.History.Truth.Kernels[spec.Name].Check
+	if check == nil {
+		return ""
+	}
+	err := check(spec.Input)
+	if err == nil || !checksInputs(f.History, r) {
+		return ""
+	}
+	return fmt.Sprintf("its input is invalid (%v)", err)
 }
 
 // specCanRun is the precondition of a request that submits a private task with these fields.

@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// kernels lists the kernels. To add one, write a Go file and a WGSL file, and list it here.
+// kernels lists the built-in kernels. To add one, write a Go file and a WGSL file, and list it here.
 func kernels(l Limits) []Kernel {
 	return []Kernel{
 		matMul(l), prefixSum(), histogram(), pageRank(), classify(),
@@ -35,14 +35,8 @@ func find(list []Kernel, name string) (Kernel, bool) {
 	return list[i], true
 }
 
-// Names returns the names of all kernels.
-func Names() []string {
-	var names []string
-	for _, k := range All() {
-		names = append(names, k.Name)
-	}
-	return names
-}
+// Names returns the names of the built-in kernels.
+func Names() []string { return (*Set)(nil).Names() }
 
 // Kernel names.
 const (

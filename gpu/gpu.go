@@ -1,6 +1,6 @@
 // Package gpu defines the compute kernels. Each has an input layout, a reference implementation in plain Go, WGSL
-// source, and a way to compare outputs. The package uses no cgo and starts no processes. A device must not use a
-// Reference as its implementation, since the Reference is what checks it.
+// source, and a way to compare outputs. The package uses no cgo and starts no processes. A device must not use a built-in
+// kernel's Reference as its implementation, since the Reference is what checks it. A program adds its own kernels as Custom.
 package gpu
 
 import (
@@ -18,6 +18,8 @@ type Kernel struct {
 	Unit   string // the unit in which work is counted
 	Floats bool   // uses floating point, so a device that rounds differently gives other bits
 	Model  []byte // the ONNX model that it uses, or nil
+
+	IsCustom bool // a Custom defines it
 
 	// Parse checks an input's header and length. It neither copies nor reads the arrays.
 	Parse func(input []byte) (Input, error)
@@ -50,14 +52,33 @@ func (k Kernel) Work(input []byte) (uint64, error) {
 	return in.Work, nil
 }
 
-// Comparator decides whether two outputs of a kernel are equivalent.
+// Comparator decides whether two outputs of a kernel are equivalent. It is data and not a function, because nodes of any
+// release must compare alike, also when they check another's evidence.
 type Comparator struct {
-	Name string
-	Same func(a, b []byte) bool
+	Name      string
+	Tolerance float64
 }
 
 // Exact compares bytes. It is for kernels that are bit-exact on every device that passed its self-test.
-func Exact() Comparator { return Comparator{"exact", bytes.Equal} }
+func Exact() Comparator { return Comparator{Name: "exact"} }
+
+// Tolerance compares lists of f32, whose elements may differ by that much. A device must stay within half of it from the
+// Reference, so that any two devices agree.
+func Tolerance(absolute float64) Comparator { return Comparator{"tolerance", absolute} }
+
+// Same reports whether two outputs are equivalent. NaN is near only to the same bits.
+func (c Comparator) Same(a, b []byte) bool {
+	if c.Tolerance == 0 || len(a) != len(b) || len(a)%4 != 0 {
+		return bytes.Equal(a, b)
+	}
+	for at := 0; at < len(a); at += 4 {
+		x, y := binary.LittleEndian.Uint32(a[at:]), binary.LittleEndian.Uint32(b[at:])
+		if x != y && !within(x, y, c.Tolerance) {
+			return false
+		}
+	}
+	return true
+}
 
 // InputError describes an invalid job input. It is the same on every device. Nodes receive its text, which therefore
 // enters digests.

@@ -33,6 +33,8 @@ type Input struct {
 	// have the same one, so a device can keep it.
 	Operand []byte
 	Work    uint64
+
+	sizes Sizes // of a Custom kernel
 }
 
 // readHeader reads count leading integers of a task's input, and also returns the rest.

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/input/latencyfile"
@@ -50,6 +51,7 @@ type builder struct {
 	data     *dataFiles
 	latency  *latencyfile.File // nil if the network has no file
 	measured []*measuredDevice // the device profiles from files
+	kernels  *gpu.Set          // the compute kernels, with those of the extensions
 	policy   gossip.Policy
 	config   sim.Config
 	truth    *checkers.Truth
@@ -127,6 +129,9 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	nodes := cmp.Or(set.Nodes, s.Nodes)
 	seed := sim.Seed(set.Seed)
 	b := &builder{scenario: s, written: written, position: position, settings: set, data: data, rehearsal: rehearsal}
+	if b.kernels, err = spec.KernelSet(spec.ExtensionsOf(&s)); err != nil {
+		return nil, err
+	}
 	if b.policy, err = spec.BroadcastPolicy(&s, set.Strategies); err != nil {
 		return nil, err
 	}

@@ -15,8 +15,8 @@ type adversary struct {
 	kernels        map[string]step.KernelInfo
 }
 
-func newAdversary(c *layout, seed sim.Seed) *adversary {
-	p := &adversary{seed, map[string][]byzantine.Peer{}, map[string][]byzantine.Peer{}, jobTable()}
+func newAdversary(c *layout, seed sim.Seed, kernels map[string]step.KernelInfo) *adversary {
+	p := &adversary{seed, map[string][]byzantine.Peer{}, map[string][]byzantine.Peer{}, kernels}
 	for _, m := range c.hosts {
 		peer, g := byzantine.Peer{Addr: sim.AddrOf(m.host), Key: m.identity}, m.group.Name
 		p.public[g] = append(p.public[g], peer)

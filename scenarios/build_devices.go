@@ -60,7 +60,7 @@ func (b *builder) readDevices() error {
 		if err != nil {
 			return fmt.Errorf("groups[%d].device: %w", i, err)
 		}
-		p, err := deviceprofile.Parse(g.Device, text)
+		p, err := deviceprofile.ParseWith(g.Device, text, b.kernels.Names())
 		if err != nil {
 			return fmt.Errorf("groups[%d].device: cannot read the profile: %w", i, err)
 		}

@@ -28,7 +28,7 @@ func (b *builder) clientOf(s sim.Script) (sim.Person, error) {
 			return kind.NewClient(s)
 		}
 	}
-	return workload.New(s)
+	return workload.NewWith(s, b.kernels)
 }
 
 // faultOf creates the fault for a window, of a built-in kind or of an extension.

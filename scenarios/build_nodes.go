@@ -26,10 +26,10 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 	}
 	byzantineStore := b.store.Beside(storeSize)
 	r := seed.Stream("contacts")
-	models, kernels := modelHashes(&b.scenario), runner.Kernels()
+	models, kernels := modelHashes(&b.scenario), runner.KernelsWith(b.kernels)
 	agents := runner.Agents()
 	pools := b.layout.contactPools(b.scenario.Node.Contacts)
-	adv := newAdversary(b.layout, seed)
+	adv := newAdversary(b.layout, seed, b.jobTable())
 	window := b.rollbackWindow()
 	lowered := spec.LoweredLimits(b.scenario.Node)
 	var heartbeat time.Duration

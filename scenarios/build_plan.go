@@ -89,12 +89,16 @@ func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
 			env.Groups[g.Name] = nil // a workload may still name it
 		}
 	}
+	env.Kernels = b.kernels
 	env.EarlyFault = spec.HasEarlyFault(s)
 	env.Checkpoints = b.mayHaveCheckpoints()
 	var errs []error
 	for k, w := range s.Work {
 		i := b.position.Work[k]
 		scripts, err := w.Scripts(&env, seed.Stream(fmt.Sprintf("work/%d", i)))
+		if fault := b.kernels.Err(); fault != nil {
+			return nil, fault
+		}
 		if _, stopped := errors.AsType[Stopped](err); stopped {
 			return nil, err
 		} else if err != nil {

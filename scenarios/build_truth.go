@@ -37,7 +37,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 	for k := range b.layout.spaces {
 		t.Spaces = append(t.Spaces, checkers.Space{ID: b.layout.spaces[k].id, Genesis: b.layout.spaces[k].genesis})
 	}
-	t.Kernels, t.Models = jobTable(), modelHashes(&b.scenario)
+	t.Kernels, t.Models = b.jobTable(), modelHashes(&b.scenario)
 	if runsAgents(&b.scenario) {
 		t.Agents = runner.Agents()
 	}
@@ -50,8 +50,8 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 }
 
 // jobTable describes the jobs of private tasks: those of the runner, and those that a node computes from its replica.
-func jobTable() map[string]step.KernelInfo {
-	table := runner.Kernels()
+func (b *builder) jobTable() map[string]step.KernelInfo {
+	table := runner.KernelsWith(b.kernels)
 	for _, kind := range []string{step.KindQuery, step.KindIndex, step.KindView} {
 		table["graph."+kind] = step.KernelInfo{Kind: kind, Compare: step.CompareExact}
 	}

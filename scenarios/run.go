@@ -32,7 +32,7 @@ type Outcome struct {
 	code  userCode
 }
 
-// Run generates a plan for the scenario and runs it. An error means that the scenario or the settings are wrong, or that a
+// Run generates a plan for the scenario and runs it. An error means that the scenario, its extensions or the settings are wrong, or that a
 // job needs a pretrained model that this machine cannot run; anything else that happens during the run is reported in the
 // outcome. If the run hangs, the stuck goroutine uses a core until the program exits: see results.Problem.Hung.
 func Run(s Scenario, set Settings) (*Outcome, error) { return run(s, set, nil) }
@@ -63,12 +63,13 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 	if kind == "" {
 		kind = "cpu"
 	}
-	dev, err := openDevice(kind, device.Options{Say: set.Say, Variant: set.Variant, Adapter: set.Adapter})
+	dev, err := openDevice(kind, device.Options{Kernels: b.kernels, Say: set.Say, Variant: set.Variant, Adapter: set.Adapter})
 	if err != nil {
 		return nil, fmt.Errorf("--device %s: %w", kind, err)
 	}
 	defer dev.Close()
 	compute := runner.New(dev)
+	compute.Kernels = b.kernels
 	refs, err := b.equip(compute, stop)
 	if err != nil {
 		return nil, err
@@ -99,6 +100,9 @@ func run(s Scenario, set Settings, p *PlanFile) (*Outcome, error) {
 		if err != nil {
 			return nil, err
 		}
+	}
+	if err := compute.Kernels.Err(); err != nil {
+		return nil, err
 	}
 	if err := compute.Err(); err != nil {
 		return nil, noModel{err}

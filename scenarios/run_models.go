@@ -22,7 +22,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
-// useRunner gives the hosts' jobs to r, and the checkers their reference outputs. The run ends early once r lacks a model.
+// useRunner gives the hosts' jobs to r, and the checkers their reference outputs. The run ends early once r lacks a model,
+// or a compute kernel of the extensions shows a fault.
 func (b *builder) useRunner(r *runner.Runner) *references {
 	r.Infer = b.infer
 	r.Manifests = namedManifests(&b.scenario)
@@ -34,6 +35,9 @@ func (b *builder) useRunner(r *runner.Runner) *references {
 	b.config.Stop = func() string {
 		if r.Err() != nil {
 			return "a model is missing"
+		}
+		if r.Kernels.Err() != nil {
+			return "a compute kernel is faulty"
 		}
 		return stop()
 	}
@@ -95,7 +99,7 @@ type referenceKey struct {
 }
 
 func (r *references) output(kernel string, input []byte) ([]byte, error) {
-	if k, ok := gpu.Find(kernel); ok {
+	if k, ok := r.runner.Kernels.Find(kernel); ok {
 		out, _, err := k.Reference(input)
 		return out, err
 	}

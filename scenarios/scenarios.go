@@ -5,7 +5,7 @@
 // every field.
 //
 // [Extensions] adds a program's own code. [CheckerKind], [WorkloadKind], [FaultKind], [Strategies] and [ProcessKind] each
-// have an example. In a Go test, start with package simtest.
+// have an example, and the program in examples/softmax adds a compute kernel. In a Go test, start with package simtest.
 package scenarios
 
 //go:generate go test ./internal/refgen -run TestGeneratedFilesAreCurrent -update
@@ -76,7 +76,7 @@ type (
 
 // The types with which a program adds to the built-in kinds. See Scenario.With and LoadWith.
 type (
-	// Extensions holds the checkers, workloads, faults, gossip strategies and processes that a program adds.
+	// Extensions holds the checkers, workloads, faults, gossip strategies, processes and compute kernels that a program adds.
 	// Its fields are those of [spec.Extensions]:
 	//
 	//	go doc github.com/lifegraph-os/lgos-sim/scenarios/internal/spec.Extensions

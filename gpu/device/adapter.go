@@ -32,7 +32,8 @@ type Job struct {
 	Operand *Operand // if it is set, Input ends where the operand would begin
 	Timed   bool     // measure the phases, even if that makes the job slower
 
-	isTest bool // see submission.Job.Scrub
+	isTest  bool     // see submission.Job.Scrub
+	kernels *gpu.Set // of the GPU that runs it
 }
 
 // Operand is the last array of many inputs of a kernel, such as the weights of a matrix product. A GPU uploads it with the first
@@ -71,7 +72,7 @@ func (j Job) lower() (submission.Job, error) {
 		program, err := p.lower(j.Input)
 		return submission.Job{Program: program, Timed: j.Timed}, err
 	}
-	k, ok := gpu.FindLarge(j.Kernel)
+	k, ok := j.kernels.FindLarge(j.Kernel)
 	if !ok {
 		return submission.Job{}, unknownKernel(j.Kernel)
 	}
@@ -95,6 +96,9 @@ func (j Job) validate(k gpu.Kernel) (gpu.Input, error) {
 		in, err := k.Parse(j.Input)
 		if err != nil {
 			return in, err
+		}
+		if k.IsCustom && k.Check != nil {
+			return in, k.Check(in)
 		}
 		return in, validator.check(k.Name, in)
 	}

@@ -49,7 +49,7 @@ func Bench(opts Options, atLeast time.Duration) (rows []Row, missing []string, e
 					continue
 				}
 				got, err := d.Do(k.Name, input)
-				if err == nil && !k.Compare.Same(got, want) && !(d.Info().Inexact && k.Floats && k.Close(input, got, want)) {
+				if err == nil && !k.Compare.Same(got, want) && !(d.Info().IsInexact(k.Name) && k.Close(input, got, want)) {
 					err = fmt.Errorf("output differs from the reference")
 				}
 				if err != nil {

@@ -13,6 +13,7 @@ import (
 // shaders is an adapter as a Device. Only the self-test changes its choice of variants.
 type shaders struct {
 	Adapter
+	kernels  *gpu.Set
 	forced   string // Options.Variant
 	memory   Memory // may be nil
 	recalled choices
@@ -24,7 +25,7 @@ type shaders struct {
 type choices map[string][]string
 
 func newShaders(a Adapter, opts Options) *shaders {
-	s := &shaders{Adapter: a, forced: opts.Variant, chosen: choices{}, timed: choices{}}
+	s := &shaders{Adapter: a, kernels: opts.Kernels, forced: opts.Variant, chosen: choices{}, timed: choices{}}
 	if s.forced == "" {
 		s.memory = opts.Memory
 	}
@@ -34,8 +35,14 @@ func newShaders(a Adapter, opts Options) *shaders {
 
 // Has returns true for every known kernel. The self-test then excludes those that the adapter gets wrong.
 func (s *shaders) Has(kernel string) bool {
-	_, ok := gpu.Find(kernel)
+	_, ok := s.kernels.Find(kernel)
 	return ok
+}
+
+// Run is the adapter's, but knows the Custom kernels.
+func (s *shaders) Run(job Job) ([]byte, Phases, error) {
+	job.kernels = s.kernels
+	return s.Adapter.Run(job)
 }
 
 func (s *shaders) Do(kernel string, input []byte) ([]byte, error) {

@@ -91,7 +91,7 @@ func TestGPUTakesTheCheapestGuardThatPasses(t *testing.T) {
 		g := open(t, c.adapter, c.opts)
 		info := g.Info()
 		got := []string{g.Variant(gpu.MatMul, nil), g.Variant(gpu.CosineTopK, nil), g.Variant(gpu.MatMulInt8, nil), g.Variant(gpu.BFS, nil)}
-		if want := []string{c.floats, c.floats, c.integers, direct}; !slices.Equal(got, want) || info.Inexact != c.inexact {
+		if want := []string{c.floats, c.floats, c.integers, direct}; !slices.Equal(got, want) || info.IsInexact(gpu.MatMul) != c.inexact {
 			t.Errorf("%s: want %q, got %q; self-test: %s", name, want, got, info.SelfTest)
 		}
 		if (info.Excluded == "matmul.f32, cosine.topk") != (c.floats == "") || !strings.Contains(info.SelfTest, "matmul.i8 "+c.integers) {

@@ -11,25 +11,33 @@ import (
 
 // NewCPU returns the CPU device, which is always available. It uses AVX2 and AVX-512 if the processor has them, and up to GOMAXPROCS
 // cores; neither changes a bit of any result. Its code is written independently of the References.
-func NewCPU() Device { return cpu{ops: vector.Best()} }
+func NewCPU() Device { return NewCPUWith(nil) }
+
+// NewCPUWith is like NewCPU, but the device also runs the Custom kernels of a set, by their References.
+func NewCPUWith(kernels *gpu.Set) Device { return cpu{ops: vector.Best(), kernels: kernels} }
 
 type cpu struct {
-	ops   *vector.Ops
-	parts int // test hook: divide every job into this many parts, however small it is
+	ops     *vector.Ops
+	kernels *gpu.Set
+	parts   int // test hook: divide every job into this many parts, however small it is
 }
 
 func (c cpu) Info() Info {
 	return Info{Kind: CPU, Adapter: fmt.Sprintf("Go on %s/%s", runtime.GOOS, runtime.GOARCH), Backend: c.ops.Name, Usable: true}
 }
 
-func (cpu) Has(kernel string) bool {
-	_, ok := gpu.Find(kernel)
+func (c cpu) Has(kernel string) bool {
+	_, ok := c.kernels.Find(kernel)
 	return ok
 }
 
 func (cpu) Close() error { return nil }
 
 func (c cpu) Do(kernel string, input []byte) ([]byte, error) {
+	if k, ok := c.kernels.FindCustom(kernel); ok {
+		output, _, err := k.Reference(input)
+		return output, err
+	}
 	if kernel == gpu.Classify { // its parser does all of its validation
 		return c.classify(input)
 	}

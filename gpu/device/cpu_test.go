@@ -24,7 +24,7 @@ func cpuPaths() map[string]cpu {
 	paths := map[string]cpu{}
 	for _, parts := range []int{1, 3} {
 		for _, ops := range vector.Supported() {
-			paths[fmt.Sprint(cmp.Or(ops.Name, "portable"), "/", parts)] = cpu{ops, parts}
+			paths[fmt.Sprint(cmp.Or(ops.Name, "portable"), "/", parts)] = cpu{ops: ops, parts: parts}
 		}
 	}
 	return paths

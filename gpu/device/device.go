@@ -4,6 +4,7 @@
 package device
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -45,10 +46,19 @@ type Info struct {
 	Note     string `json:"note,omitempty"`      // which devices were unavailable, and why
 	Usable   bool   `json:"usable"`
 	Software bool   `json:"software,omitempty"` // the WebGPU adapter is a software renderer, which computes on the CPU
-	Inexact  bool   `json:"inexact,omitempty"`  // its floating-point kernels are only close to their references; see Options.Tolerant
 
-	Excluded string `json:"excluded,omitempty"` // the kernels that it may not run after its self-test, separated by commas; the CPU runs them
+	// These list kernels, separated by commas.
+	Inexact  string `json:"inexact,omitempty"`  // those that it runs although they were only close to their references; see Options.Tolerant
+	Excluded string `json:"excluded,omitempty"` // those that it may not run after its self-test; the CPU runs them
 }
+
+// IsInexact reports whether Inexact lists a kernel.
+func (i Info) IsInexact(kernel string) bool { return lists(i.Inexact, kernel) }
+
+// Excludes reports whether Excluded lists a kernel.
+func (i Info) Excludes(kernel string) bool { return lists(i.Excluded, kernel) }
+
+func lists(kernels, kernel string) bool { return slices.Contains(strings.Split(kernels, ", "), kernel) }
 
 func (i Info) String() string {
 	s := i.Kind + ": " + i.Adapter
@@ -60,13 +70,15 @@ func (i Info) String() string {
 
 // Options configures Open. The zero value suits the lgos-sim command.
 type Options struct {
-	Worker  []string     // GPU worker command; defaults to this executable with the argument gpu-worker
+	Worker  []string     // GPU worker command; defaults to this executable, which must call ServeIfWorker
 	Env     []string     // extra environment variables for the worker
 	Library string       // path of ONNX Runtime's shared library; defaults to $LGOS_ORT, then to standard locations
 	Say     func(string) // receives a one-line notice about unavailable devices; may be nil
 
-	// Tolerant lets a GPU that rounds differently run the floating-point kernels. Its outputs then depend on the device, so
-	// a simulation never sets it.
+	// Kernels adds Custom kernels to the CPU and the GPU. If a GPU cannot compile one, that is an error of the Set.
+	Kernels *gpu.Set
+	// Tolerant lets a GPU run the built-in floating-point kernels that it rounds differently. Their outputs then depend on the
+	// device, so a simulation never sets it. A Custom kernel with a tolerance needs no such permission.
 	Tolerant bool
 	// Variant, one of gpu.VariantNames, is the only shader variant that a GPU tries; see gpu.Kernel.NearestVariant. It must
 	// still pass the self-test. If it is empty, the GPU times the variants that pass, and takes the fastest.
@@ -88,7 +100,7 @@ func Open(kind string, opts Options) (Device, error) {
 	if err := CheckVariant(opts.Variant); err != nil {
 		return nil, err
 	}
-	cpu := NewCPU()
+	cpu := NewCPUWith(opts.Kernels)
 	switch kind {
 	case CPU:
 		return cpu, nil
@@ -178,7 +190,9 @@ func (t *composite) Info() Info {
 	}
 	most.Adapter = strings.Join(append([]string{most.Adapter}, others...), " + ")
 	most.Note = t.note
-	most.Inexact = slices.ContainsFunc(t.members, func(d Device) bool { return d.Info().Inexact })
+	for _, d := range t.members {
+		most.Inexact = cmp.Or(most.Inexact, d.Info().Inexact) // only a GPU can be
+	}
 	return most
 }
 

@@ -81,7 +81,7 @@ func agree(t *testing.T, d Device, rounds int) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if !matches(d.Info().Inexact, k, input, got, want) {
+				if !matches(d.Info().IsInexact(k.Name), k, input, got, want) {
 					t.Fatalf("size %d: the output differs from the Reference's", size)
 				}
 			}
@@ -105,7 +105,7 @@ const regroupingEnvVar = "LGOS_TEST_REGROUPING"
 // Hardware may round differently. A software renderer is known not to, so there the shaders must keep the reference's order.
 func TestWebGPUAgreesWithReference(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{Tolerant: true})
-	if d.Info().Software && d.Info().Inexact && os.Getenv(regroupingEnvVar) == "" {
+	if d.Info().Software && d.Info().Inexact != "" && os.Getenv(regroupingEnvVar) == "" {
 		t.Errorf("%s: %s", d.Info(), d.Info().SelfTest)
 	}
 	for _, k := range gpu.All() {
@@ -194,7 +194,7 @@ func TestSelfTestCatchesAWrongKernel(t *testing.T) {
 			continue
 		}
 		for _, other := range gpu.All() {
-			if d.Has(other.Name) == other.Floats {
+			if d.Has(other.Name) == (other.Name == k.Name) {
 				t.Errorf("%s: has %s = %v", d.Info().SelfTest, other.Name, d.Has(other.Name))
 			}
 		}
@@ -206,7 +206,7 @@ func TestSelfTestCatchesAWrongKernel(t *testing.T) {
 
 func TestSelfTestCatchesAWrongShader(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{Env: []string{"LGOS_TEST_WORKER=wrong-floats"}})
-	if d.Has(gpu.MatMul) || !d.Has(gpu.Histogram) || !strings.Contains(d.Info().SelfTest, "integer kernels only") {
+	if d.Has(gpu.MatMul) || !d.Has(gpu.Histogram) || !strings.Contains(d.Info().SelfTest, "but matmul.f32 ") {
 		t.Errorf("a shader that rounds wrongly was not caught: %s", d.Info().SelfTest)
 	}
 	if _, err := OpenWebGPU(self(Options{Env: []string{"LGOS_TEST_WORKER=wrong-integers"}})); err == nil || !strings.Contains(err.Error(), gpu.Histogram) {

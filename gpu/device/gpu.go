@@ -23,7 +23,7 @@ type GPU struct {
 	shaders *shaders
 }
 
-// NewGPU self-tests an adapter, and chooses its variants. Of the options it uses Tolerant, Variant and Memory. After an error
+// NewGPU self-tests an adapter, and chooses its variants. Of the options it uses Kernels, Tolerant, Variant and Memory. After an error
 // the adapter is closed.
 func NewGPU(a Adapter, opts Options) (*GPU, error) {
 	if err := CheckVariant(opts.Variant); err != nil {
@@ -31,7 +31,7 @@ func NewGPU(a Adapter, opts Options) (*GPU, error) {
 		return nil, err
 	}
 	s := newShaders(a, opts)
-	d, err := restricted(s, selfTest(s, opts.Tolerant))
+	d, err := restricted(s, selfTest(s, opts))
 	if err != nil {
 		return nil, err
 	}

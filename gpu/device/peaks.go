@@ -27,7 +27,7 @@ func (g *GPU) Peaks(atLeast time.Duration) (p Peaks, err error) {
 
 // probe is a shader that measures one peak. Its input is one byte, the level, and each level quadruples the work.
 type probe struct {
-	name     string
+	name     string // it has a space, so that no Custom kernel can have it
 	maxLevel int
 	// at returns a level's program, its work, and the last word of its output.
 	at func(level int) (p *gpu.Program, work float64, last uint32)
@@ -103,7 +103,7 @@ const probeGroup = 256
 
 // arithmeticProbe grows from 16 to 4,096 workgroups, and then from 64 to 16,384 rounds.
 func arithmeticProbe() probe {
-	return probe{"peak.arithmetic", 8, func(level int) (*gpu.Program, float64, uint32) {
+	return probe{"peak arithmetic", 8, func(level int) (*gpu.Program, float64, uint32) {
 		const chains, links = 32, 2
 		groups := 16 << (2 * min(level, 4))
 		rounds := 64 << (2 * max(level-4, 0))
@@ -122,7 +122,7 @@ func arithmeticProbe() probe {
 // bandwidthProbe grows from 2 MiB to 128 MiB, WebGPU's default limit for a binding, so that the two buffers exceed a
 // GPU's caches. Then it copies back and forth up to 64 times.
 func bandwidthProbe() probe {
-	return probe{"peak.bandwidth", 6, func(level int) (*gpu.Program, float64, uint32) {
+	return probe{"peak bandwidth", 6, func(level int) (*gpu.Program, float64, uint32) {
 		const element = 16
 		size := 2 << 20 << (2 * min(level, 3))
 		copies := 1 << (2 * max(level-3, 0))

@@ -89,7 +89,7 @@ func TestSelfTestCatchesALostZeroSign(t *testing.T) {
 	report := d.Info().SelfTest
 	caught := strings.Contains(report, "signed zeros")
 	if !caught { // a GPU that rounds differently already differs on the random inputs
-		caught = needs(t, OpenWebGPU, Options{Tolerant: true}).Info().Inexact
+		caught = needs(t, OpenWebGPU, Options{Tolerant: true}).Info().Inexact != ""
 	}
 	if d.Has(gpu.MatMul) || !d.Has(gpu.Histogram) || !caught {
 		t.Errorf("self-test: %s", report)

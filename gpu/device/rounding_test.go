@@ -28,7 +28,7 @@ func fusedDot(a, b []float32, stride int) (sum float32) {
 
 func (f fusing) Do(kernel string, input []byte) ([]byte, error) {
 	var words []uint32
-	product, err := gpu.DecodeMatMul(input)
+	product, err := gpu.DeviceLimits.DecodeMatMul(input)
 	if kernel == gpu.MatMul && err == nil && product.K >= f.from {
 		for row := range slices.Chunk(product.A, product.K) {
 			for j := range product.N {
@@ -65,14 +65,14 @@ func TestFusingDeviceRunsFloatsOnlyUnderATolerance(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if strict.Has(gpu.MatMul) || strict.Has(gpu.CosineTopK) || !strict.Has(gpu.MatMulInt8) || strict.Info().Inexact {
+		if strict.Has(gpu.MatMul) || strict.Has(gpu.CosineTopK) || !strict.Has(gpu.MatMulInt8) || strict.Info().Inexact != "" {
 			t.Errorf("fusing from %d terms, without a tolerance: %+v", from, strict.Info())
 		}
 		tolerant, err := SelfTestedTolerantly(fusing{NewCPU(), from})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !tolerant.Has(gpu.MatMul) || !tolerant.Has(gpu.CosineTopK) || !tolerant.Info().Inexact {
+		if !tolerant.Has(gpu.MatMul) || !tolerant.Has(gpu.CosineTopK) || tolerant.Info().Inexact != "matmul.f32, cosine.topk" {
 			t.Errorf("fusing from %d terms, with a tolerance: %+v", from, tolerant.Info())
 		}
 		if from == 1 {
@@ -83,7 +83,7 @@ func TestFusingDeviceRunsFloatsOnlyUnderATolerance(t *testing.T) {
 
 func TestRegroupingShadersPassUnderATolerance(t *testing.T) {
 	d := needs(t, OpenWebGPU, Options{Tolerant: true, Env: []string{regroupingEnvVar + "=1"}})
-	if !d.Has(gpu.MatMul) || !d.Has(gpu.CosineTopK) || !d.Info().Inexact {
+	if !d.Has(gpu.MatMul) || !d.Has(gpu.CosineTopK) || !d.Info().IsInexact(gpu.MatMul) {
 		t.Errorf("self-test: %s", d.Info().SelfTest)
 	}
 }
@@ -123,7 +123,7 @@ func TestToleranceExcusesOnlyRounding(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if tested.Has(gpu.MatMul) || tested.Has(gpu.CosineTopK) || !strings.Contains(tested.Info().SelfTest, d.kernel) {
+		if tested.Info().Excluded != d.kernel || !strings.Contains(tested.Info().SelfTest, d.kernel) {
 			t.Errorf("%s: self-test: %s", name, tested.Info().SelfTest)
 		}
 	}

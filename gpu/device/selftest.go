@@ -1,7 +1,7 @@
 package device
 
 import (
-	"cmp"
+	"bytes"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -13,58 +13,69 @@ import (
 // selfTestResult says what a device may run.
 type selfTestResult struct {
 	usable   map[string]bool
+	inexact  []string // the usable kernels whose bits differ
 	excluded []string // the device's other kernels
-	inexact  bool     // floating-point kernels are usable although their bits differ
 	report   string
 }
 
-func failedSelfTest(format string, args ...any) selfTestResult {
-	return selfTestResult{report: "fail: " + fmt.Sprintf(format, args...)}
-}
+func failedSelfTest(why string) selfTestResult { return selfTestResult{report: "fail: " + why} }
 
 // selfTest runs each of the device's kernels on fixed inputs, and compares the outputs with the Reference. For shaders it
-// also chooses the variants, and a kernel counts with its best. A mismatch in a floating-point kernel disables all of them,
-// since the device's arithmetic differs, unless tolerant is set and every mismatch is only rounding. Any other failure
-// disables the whole device.
-func selfTest(d Device, tolerant bool) selfTestResult {
+// also chooses the variants, and a kernel counts with its best. A mismatch in a floating-point or Custom kernel concerns that
+// kernel alone, since each has its own guards and cases. No rounding explains any other failure, which disables the whole device.
+func selfTest(d Device, opts Options) selfTestResult {
 	r := selfTestResult{usable: map[string]bool{}}
 	rng := rand.New(rand.NewPCG(1, 1))
-	var rounded, wrong string // the first floating-point mismatch that is close to the reference, and the first that is not
-	kernels := slices.DeleteFunc(gpu.All(), func(k gpu.Kernel) bool { return !d.Has(k.Name) })
+	var reasons []string // for excluding kernels
+	kernels := slices.DeleteFunc(opts.Kernels.All(), func(k gpu.Kernel) bool { return !d.Has(k.Name) })
+	if len(kernels) == 0 {
+		return failedSelfTest("the device supports no kernels")
+	}
 	for _, k := range kernels {
-		r.usable[k.Name] = true
 		cases := selfTestCases(k, rng)
+		if err := opts.Kernels.Err(); err != nil {
+			return failedSelfTest(err.Error())
+		}
 		switch t := bestTrial(d, k, cases); {
 		case t.grade == exact:
-		case t.grade == broken || !k.Floats:
-			return failedSelfTest("%s", t.why)
-		case t.grade == roundsDifferently:
-			rounded = cmp.Or(rounded, t.why)
+			r.usable[k.Name] = true
+		case t.grade == roundsDifferently && (opts.Tolerant || k.IsCustom):
+			r.usable[k.Name] = true
+			r.inexact = append(r.inexact, k.Name)
+		case t.grade == broken && k.IsCustom:
+			return failedSelfTest(opts.Kernels.Fail(k.Name, shaderFault(t.err)).Error())
+		case t.grade == broken || !k.Floats && !k.IsCustom:
+			return failedSelfTest(t.why)
 		default:
-			wrong = cmp.Or(wrong, t.why)
+			r.excluded = append(r.excluded, k.Name)
+			reasons = append(reasons, t.why)
 		}
 	}
-	switch {
-	case len(kernels) == 0:
-		return failedSelfTest("the device supports no kernels")
-	case wrong == "" && rounded == "":
-		r.report = fmt.Sprintf("pass: %d kernels, bit for bit", len(kernels))
-	case wrong == "" && tolerant:
-		r.inexact = true
-		r.report = "pass, floating point within its tolerance: " + rounded
-	default:
-		for _, k := range kernels {
-			if k.Floats {
-				delete(r.usable, k.Name)
-				r.excluded = append(r.excluded, k.Name)
-			}
-		}
-		r.report = "integer kernels only: " + cmp.Or(wrong, rounded)
-	}
+	r.report = r.summary(reasons)
 	if s, ok := d.(*shaders); ok {
 		r.report += s.describe(kernels, r.usable)
 	}
 	return r
+}
+
+// shaderFault explains the error with which a Custom kernel's shader did not run.
+func shaderFault(err error) error {
+	if strings.Contains(err.Error(), "bind group") {
+		return fmt.Errorf("its WGSL does not run; main must use the bindings that gpu.Custom describes, and no others: %w", err)
+	}
+	return fmt.Errorf("its WGSL does not run: %w", err)
+}
+
+// summary counts as bit for bit only the kernels that were, and names all others.
+func (r selfTestResult) summary(reasons []string) string {
+	text := fmt.Sprintf("%d kernels, bit for bit", len(r.usable)-len(r.inexact))
+	if len(r.inexact) > 0 {
+		text += ", and within a tolerance " + strings.Join(r.inexact, ", ")
+	}
+	if len(reasons) > 0 {
+		return "partial: " + text + ", but " + strings.Join(reasons, ", and ")
+	}
+	return "pass: " + text
 }
 
 // grade orders the outcomes of a trial from best to worst.
@@ -81,6 +92,7 @@ const (
 type trial struct {
 	grade grade
 	why   string // empty if it is exact
+	err   error  // if it is broken
 }
 
 // bestTrial tries a kernel on a device. If that has variants, it also chooses among them.
@@ -97,12 +109,12 @@ func runTrial(k gpu.Kernel, cases []selfTestCase, do func(input []byte) ([]byte,
 		got, err := do(c.input)
 		switch {
 		case err != nil:
-			return trial{broken, fmt.Sprintf("%s: %v", k.Name, err)}
-		case k.Compare.Same(got, c.want):
+			return trial{broken, fmt.Sprintf("%s: %v", k.Name, err), err}
+		case bytes.Equal(got, c.want):
 		case !k.Floats || !k.Close(c.input, got, c.want):
-			return trial{differs, k.Name + " differs from its reference" + c.where}
+			return trial{grade: differs, why: k.Name + " differs from its reference" + c.where}
 		case t.grade == exact:
-			t = trial{roundsDifferently, k.Name + " rounds differently from its reference" + c.where}
+			t = trial{grade: roundsDifferently, why: k.Name + " rounds differently from its reference" + c.where}
 		}
 	}
 	return t
@@ -115,7 +127,7 @@ type testedDevice struct {
 }
 
 // withSelfTest runs the self-test and restricts d accordingly. It closes d if no kernel is usable.
-func withSelfTest(d Device) (Device, error) { return restricted(d, selfTest(d, false)) }
+func withSelfTest(d Device) (Device, error) { return restricted(d, selfTest(d, Options{})) }
 
 func restricted(d Device, r selfTestResult) (Device, error) {
 	if len(r.usable) == 0 {
@@ -131,7 +143,9 @@ func restricted(d Device, r selfTestResult) (Device, error) {
 func SelfTested(d Device) (Device, error) { return withSelfTest(d) }
 
 // SelfTestedTolerantly is SelfTested with the meaning of Options.Tolerant.
-func SelfTestedTolerantly(d Device) (Device, error) { return restricted(d, selfTest(d, true)) }
+func SelfTestedTolerantly(d Device) (Device, error) {
+	return restricted(d, selfTest(d, Options{Tolerant: true}))
+}
 
 func (t *testedDevice) Has(kernel string) bool { return t.usable[kernel] }
 
@@ -150,7 +164,7 @@ func (t *testedDevice) Info() Info {
 	i := t.Device.Info()
 	i.SelfTest = t.report
 	i.Usable = true
-	i.Inexact = t.inexact
+	i.Inexact = strings.Join(t.inexact, ", ")
 	i.Excluded = strings.Join(t.excluded, ", ")
 	return i
 }

@@ -2,6 +2,7 @@ package device
 
 import (
 	"encoding/binary"
+	"fmt"
 	"math"
 	"math/rand/v2"
 
@@ -25,6 +26,9 @@ func newCase(kernel string, input []byte, where string) selfTestCase {
 // selfTestCases returns random inputs, and for a kernel with an operand also the longest sums and widest outputs, because
 // a driver may compile long loops or large dispatches differently.
 func selfTestCases(k gpu.Kernel, rng *rand.Rand) (cases []selfTestCase) {
+	if k.IsCustom {
+		return customCases(k)
+	}
 	for _, size := range []int{1, 40, 1500, 9000} {
 		cases = append(cases, newCase(k.Name, k.Random(rng, size), ""))
 	}
@@ -42,6 +46,19 @@ func selfTestCases(k gpu.Kernel, rng *rand.Rand) (cases []selfTestCase) {
 	}
 	for _, header := range largest {
 		cases = append(cases, newCase(k.Name, inputOfShape(k.Name, header, rng), " on its largest shapes"))
+	}
+	return cases
+}
+
+// customCases returns random inputs of more sizes, since nothing is known of the shader's edges. They do not depend on the
+// other kernels. The kernel's Set has the error of an input without an output.
+func customCases(k gpu.Kernel) (cases []selfTestCase) {
+	rng := rand.New(rand.NewPCG(1, 4))
+	for _, size := range []int{1, 2, 7, 40, 255, 256, 257, 1500, 9000, 70000} {
+		input := k.Random(rng, size)
+		want, _, _ := k.Reference(input)
+		in, _ := k.Parse(input)
+		cases = append(cases, selfTestCase{input, want, fmt.Sprint(" for the header ", in.Fields)})
 	}
 	return cases
 }

@@ -114,7 +114,7 @@ func agreeOnShapes(t *testing.T, d Device) {
 			t.Fatalf("%s: %v", c.name, err)
 		}
 		got, err := d.Do(c.kernel, c.input)
-		if err != nil || !matches(d.Info().Inexact, k, c.input, got, want) {
+		if err != nil || !matches(d.Info().IsInexact(k.Name), k, c.input, got, want) {
 			t.Errorf("%s, %s: the output differs from the Reference's (error: %v)", c.kernel, c.name, err)
 		}
 	}

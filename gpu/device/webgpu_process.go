@@ -16,6 +16,19 @@ import (
 // workerEnvVar is set in the environment of every worker.
 const workerEnvVar = "LGOS_GPU_WORKER"
 
+// ServeIfWorker lets a program use a GPU. Call it first in main, or in TestMain. A GPU belongs to a child process, which is the
+// same executable: in that process the function serves the parent and exits, and in any other it returns at once.
+func ServeIfWorker() {
+	if os.Getenv(workerEnvVar) == "" {
+		return
+	}
+	if err := ServeWorker(os.Stdin, os.Stdout); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	os.Exit(0)
+}
+
 // worker is one instance of the child process.
 type worker struct {
 	cmd     *exec.Cmd
@@ -41,7 +54,11 @@ func startWorker(opts Options, greeting hello) (*worker, welcome, error) {
 		return nil, answer, fmt.Errorf("the GPU worker cannot start: %w", err)
 	}
 	if err := c.exchange(greeting, &answer, timeLimit(0)); err != nil {
-		return nil, answer, fmt.Errorf("the GPU worker died during startup: %w%s", err, c.stop())
+		lastWords := c.stop()
+		if _, isOtherOutput := errors.AsType[*json.SyntaxError](err); isOtherOutput || strings.Contains(lastWords, errNoWorker.Error()) {
+			return nil, answer, errNoWorker
+		}
+		return nil, answer, fmt.Errorf("the GPU worker died during startup: %w%s", err, lastWords)
 	}
 	if answer.Error != "" {
 		c.stop()
@@ -50,9 +67,11 @@ func startWorker(opts Options, greeting hello) (*worker, welcome, error) {
 	return c, answer, nil
 }
 
+var errNoWorker = errors.New("this program does not serve as its own GPU worker: call device.ServeIfWorker first in main or TestMain")
+
 func workerCommand(opts Options) ([]string, error) {
-	if os.Getenv(workerEnvVar) != "" { // a program without the gpu-worker subcommand would otherwise spawn itself forever
-		return nil, errors.New("this process is itself a GPU worker")
+	if os.Getenv(workerEnvVar) != "" { // a program that does not serve would otherwise spawn itself forever
+		return nil, errNoWorker
 	}
 	if len(opts.Worker) > 0 {
 		return opts.Worker, nil
@@ -62,7 +81,7 @@ func workerCommand(opts Options) ([]string, error) {
 		return nil, fmt.Errorf("the GPU worker cannot start: %w", err)
 	}
 	if strings.HasSuffix(self, ".test") || strings.HasSuffix(self, ".test.exe") {
-		return nil, errors.New("a test binary cannot be a GPU worker: specify a command that calls device.ServeWorker, such as lgos-sim gpu-worker")
+		return []string{self, "-test.run=^$"}, nil // if it does not serve, it must not repeat its tests
 	}
 	return []string{self, "gpu-worker"}, nil
 }

@@ -12,6 +12,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
@@ -19,7 +21,7 @@ import (
 type GPUOptions struct {
 	Least    time.Duration // minimum time for which a row repeats its kernel; 0 means 300 ms
 	Progress func(GPURow)  // called after each row
-	Kernels  []string      // what to time, of GPUKernels; none means all kernels, and the models that are downloaded
+	Kernels  []string      // what to time, of GPUKernels and Extensions; none means all kernels, and the models that are downloaded
 
 	// Devices are the only ones to time, of GPUDevices. None means all native ones that are available, beside the reference
 	// and the libraries.
@@ -31,6 +33,9 @@ type GPUOptions struct {
 
 	Variant string // the only shader variant to try, as in device.Options; empty means the fastest that passes the self-test
 	Adapter string // the WebGPU adapter, as in device.Options
+
+	// Extensions adds its compute kernels. The program must call device.ServeIfWorker to have them timed on a GPU.
+	Extensions scenarios.Extensions
 
 	Context context.Context // cancelling it ends the benchmark with an error; may be nil
 }
@@ -51,8 +56,12 @@ func GPU(o GPUOptions) (GPUTable, error) {
 	b.Context = cmp.Or(o.Context, context.Background())
 	b.Least = cmp.Or(o.Least, 300*time.Millisecond)
 	b.table = GPUTable{Go: runtime.Version(), Arch: runtime.GOOS + "/" + runtime.GOARCH, Cores: runtime.GOMAXPROCS(0)}
+	var err error
+	if b.kernels, err = spec.KernelSet(o.Extensions); err != nil {
+		return b.table, fmt.Errorf("bench: %w", err)
+	}
 	for _, name := range o.Kernels {
-		if !slices.Contains(GPUKernels(), name) {
+		if !slices.Contains(b.kernels.Names(), name) && !isModel(name) {
 			return b.table, fmt.Errorf("bench: there is no kernel %q", name)
 		}
 	}
@@ -75,17 +84,20 @@ func GPU(o GPUOptions) (GPUTable, error) {
 		}
 	}()
 	err = b.openDevices()
-	if err != nil {
+	if err = cmp.Or(b.kernels.Err(), err); err != nil {
 		return b.table, err
 	}
-	for _, k := range gpu.All() {
-		if len(o.Kernels) > 0 && !slices.Contains(o.Kernels, k.Name) {
+	for _, k := range b.kernels.All() {
+		if !o.wants(k.Name) {
 			continue
 		}
 		for job := range o.jobs(k) {
 			err = b.Context.Err()
 			if err == nil {
 				err = b.run(k, job)
+			}
+			if fault := b.kernels.Err(); fault != nil {
+				return b.table, fault
 			}
 			if err != nil {
 				return b.table, fmt.Errorf("bench: %s: %w", k.Name, err)
@@ -97,11 +109,31 @@ func GPU(o GPUOptions) (GPUTable, error) {
 			return b.table, fmt.Errorf("bench: %s: %w", name, err)
 		}
 	}
+	b.table.Crossovers = crossovers(b.table.Rows)
+	if err := b.wrongShader(); err != nil {
+		return b.table, err
+	}
 	if len(b.table.Rows) == 0 {
 		return b.table, fmt.Errorf("bench: %s may run none of these kernels%s", strings.Join(o.Devices, ", "), b.table.whyExcluded())
 	}
-	b.table.Crossovers = crossovers(b.table.Rows)
 	return b.table, b.table.differences()
+}
+
+func (o GPUOptions) wants(kernel string) bool {
+	return len(o.Kernels) == 0 || slices.Contains(o.Kernels, kernel)
+}
+
+// wrongShader returns an error if a Custom kernel lacks a device's rows because it failed the self-test.
+func (b *gpuBench) wrongShader() error {
+	for _, d := range b.devices {
+		for _, k := range b.kernels.Custom() {
+			if info := d.Info(); b.wants(k.Name) && info.Excludes(k.Name) {
+				why, _, _ := strings.Cut(info.SelfTest, ";")
+				return mismatch(fmt.Sprintf("correct the WGSL of %s, or widen its Compare: the self-test of %s says: %s", k.Name, info.Kind, why))
+			}
+		}
+	}
+	return nil
 }
 
 // differences returns an error that names the rows with a wrong output, if there are any.
@@ -118,6 +150,7 @@ func (t GPUTable) differences() error {
 
 type gpuBench struct {
 	GPUOptions
+	kernels  *gpu.Set
 	devices  []device.Device
 	provider providerState
 	table    GPUTable
@@ -125,7 +158,7 @@ type gpuBench struct {
 
 // run adds the rows of one job.
 func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
-	k, _ = gpu.FindLarge(k.Name)
+	k, _ = b.kernels.FindLarge(k.Name)
 	in, err := k.Parse(job.input)
 	if err != nil {
 		return err
@@ -173,10 +206,11 @@ func (b *gpuBench) run(k gpu.Kernel, job gpuJob) error {
 func (b *gpuBench) timeDevice(d device.Device, k gpu.Kernel, job gpuJob, row GPURow, want expected) (rows []GPURow, err error) {
 	info := d.Info()
 	row.Device, row.Adapter, row.Backend, row.Software = info.Kind, info.Adapter, info.Backend, info.Software
-	row.Declined = info.Inexact && k.Floats && !runner.MayRound(k.Name, job.input)
+	row.Declined = info.IsInexact(k.Name) && !runner.MayRound(k, job.input)
+	mayRound := info.IsInexact(k.Name) || k.Compare.Tolerance > 0
 	add := func(r GPURow, got []byte) {
 		r.Equal = want.isEqual(got)
-		r.Close = !r.Equal && info.Inexact && k.Floats && k.Close(job.input, got, want.output)
+		r.Close = !r.Equal && mayRound && k.Close(job.input, got, want.output)
 		rows = append(rows, r)
 	}
 	shaders, runsShaders := d.(shaderDevice)

@@ -40,7 +40,7 @@ func (b *gpuBench) openDevices() error {
 		if slices.Contains(kinds[:i], kind) || kind == Provider { // each of its jobs has its own process
 			continue
 		}
-		d, err := openDevice(b.Context, kind, device.Options{Tolerant: true, Variant: b.Variant, Adapter: b.Adapter})
+		d, err := openDevice(b.Context, kind, device.Options{Kernels: b.kernels, Tolerant: true, Variant: b.Variant, Adapter: b.Adapter})
 		switch {
 		case err == nil:
 			b.addDevice(d)
@@ -56,7 +56,7 @@ func (b *gpuBench) openDevices() error {
 func openDevice(ctx context.Context, kind string, options device.Options) (device.Device, error) {
 	switch kind {
 	case device.CPU:
-		return device.NewCPU(), nil
+		return device.NewCPUWith(options.Kernels), nil
 	case device.WebGPU:
 		return device.OpenWebGPU(options)
 	case device.ONNX:
@@ -83,7 +83,7 @@ func (b *gpuBench) addDevice(d device.Device) {
 		return
 	}
 	info := d.Info()
-	entry := GPUAdapter{Device: info.Kind, Adapter: info.Adapter, SelfTest: info.SelfTest, Exact: !info.Inexact && info.Excluded == "", Excluded: info.Excluded}
+	entry := GPUAdapter{Device: info.Kind, Adapter: info.Adapter, SelfTest: info.SelfTest, Exact: info.Inexact == "" && info.Excluded == "", Excluded: info.Excluded}
 	peaks, err := shaders.Peaks(b.Least / 10)
 	if err != nil { // the kernels need less memory than the probes, and may still run
 		entry.PeakError = err.Error()

@@ -167,7 +167,7 @@ func (b *gpuBench) compareWithCPU(rows []GPURow, input []byte) error {
 	if i := slices.IndexFunc(rows, func(r GPURow) bool { return r.Device == device.CPU }); i >= 0 {
 		cpu = rows[i]
 	} else {
-		d := device.NewCPU()
+		d := device.NewCPUWith(b.kernels)
 		err := cpu.time(b.Least, false, nil, func() error { _, err := d.Do(rows[0].Kernel, input); return err })
 		if err != nil {
 			return fmt.Errorf("%s: %w", device.CPU, err)

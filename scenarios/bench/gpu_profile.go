@@ -24,7 +24,11 @@ func (t GPUTable) Profile(kind string) ([]byte, error) {
 		return nil, err
 	}
 	text := p.Bytes()
-	_, err = deviceprofile.Parse("the profile", text)
+	var kernels []string
+	for _, r := range t.Rows {
+		kernels = append(kernels, r.Kernel)
+	}
+	_, err = deviceprofile.ParseWith("the profile", text, kernels)
 	return text, err
 }
 

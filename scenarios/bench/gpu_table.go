@@ -202,13 +202,16 @@ func (t GPUTable) verdicts() (lines []string) {
 		} else {
 			lines = append(lines, fmt.Sprintf("%s peaks at %s GFLOP/s of f32 arithmetic and %s GB/s of memory bandwidth", a.Device, significant(a.PeakGFLOPS), significant(a.PeakGBPS)))
 		}
-		unequal := slices.IndexFunc(t.Rows, func(r GPURow) bool { return r.hardware() == a.Device && !r.Equal })
+		unequal := where(t.Rows, func(r GPURow) bool { return r.hardware() == a.Device && !r.Equal })
+		wrong := where(unequal, GPURow.differs)
 		switch {
-		case !a.Exact:
-			lines = append(lines, a.Device+" is NOT exact, so a run computes the floating-point kernels on the CPU; self-test: "+a.SelfTest)
-		case unequal >= 0:
-			r := t.Rows[unequal]
+		case len(wrong) > 0:
+			r := wrong[0]
 			lines = append(lines, fmt.Sprintf("%s is NOT exact: it passed the self-test, but %s differs from the reference at size %s; do not use it for runs", a.Device, r.Kernel, r.jobName()))
+		case !a.Exact:
+			lines = append(lines, a.Device+" is NOT exact, so a run takes the CPU's results for the kernels that are not bit for bit; self-test: "+a.SelfTest)
+		case len(unequal) > 0:
+			lines = append(lines, fmt.Sprintf("%s is NOT exact: its self-test was bit for bit, but %s is only within its tolerance at size %s", a.Device, unequal[0].Kernel, unequal[0].jobName()))
 		default:
 			lines = append(lines, a.Device+" is exact: the self-test and all of its rows have the reference's bits")
 		}
@@ -239,7 +242,7 @@ func (t GPUTable) notes() (notes []string) {
 			add(r.Device + " is a software renderer: it runs on the CPU, so its rows say nothing about a real GPU")
 		}
 		if r.Declined || r.Close && !r.ofModel() {
-			add(r.Device + " rounds differently: of its float jobs, a tab gives it only cosine.topk above 32 KiB")
+			add(r.Device + " rounds " + r.Kernel + " differently, which a node allows only with a tolerance and an input above 32 KiB")
 		}
 		if r.Device == Browser {
 			add("browser rows are timed in the page; lowering a job is added at its native speed")

@@ -13,15 +13,14 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
-// TestFromAnotherModule runs the tests of testdata/user in a module of their own, which cannot import internal packages.
-func TestFromAnotherModule(t *testing.T) {
-	slow.Skip(t)
+// newModule copies a folder into a module of its own, which cannot import internal packages.
+func newModule(t *testing.T, folder string) string {
 	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("testdata/user")); err != nil {
+	if err := os.CopyFS(dir, os.DirFS(folder)); err != nil {
 		t.Fatal(err)
 	}
 	// In a workspace the user's module needs no download, and shares our compiled packages in Go's build cache.
@@ -32,6 +31,12 @@ func TestFromAnotherModule(t *testing.T) {
 			t.Fatalf("%v: %v\n%s", cmd, err, out)
 		}
 	}
+	return dir
+}
+
+func TestFromAnotherModule(t *testing.T) {
+	slow.Skip(t)
+	dir := newModule(t, "testdata/user")
 	cmd := exec.Command("go", "test", "-v", "-vet=off", "-ldflags=-s -w", ".")
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), "PLANS="+dir)
 	out, _ := cmd.CombinedOutput() // some tests fail on purpose

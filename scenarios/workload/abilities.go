@@ -91,7 +91,7 @@ type declaring interface{ abilities(args) Abilities }
 // AbilitiesOf returns what the client of a built-in kind of script may do.
 func AbilitiesOf(s sim.Script) Abilities {
 	if w, declares := NewSpec(s.Kind).(declaring); declares {
-		return w.abilities(args{s.Args})
+		return w.abilities(args{list: s.Args})
 	}
 	return AllAbilities
 }

@@ -8,11 +8,15 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // args reads the arguments of a script. Errors name the argument.
-type args struct{ list []sim.Arg }
+type args struct {
+	list    []sim.Arg
+	kernels *gpu.Set // those that an argument may name
+}
 
 func (a args) text(name string) string {
 	for _, x := range a.list {

@@ -84,7 +84,7 @@ func (c *Calls) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	for i := range scripts {
 		s := &scripts[i]
 		s.Kind = c.Kind()
-		times := fmt.Sprint(firstOpTime-time.Second, " ", args{s.Args}.text("times"))
+		times := fmt.Sprint(firstOpTime-time.Second, " ", args{list: s.Args}.text("times"))
 		s.Args = slices.DeleteFunc(s.Args, func(a sim.Arg) bool { return slices.Contains([]string{"apps", "agents", "times"}, a.Name) })
 		s.Args = slices.Concat(s.Args, translation, []sim.Arg{{Name: "times", Value: times}})
 	}

@@ -96,9 +96,14 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			kernels = append(kernels, k.Name)
 		}
 	}
-	for _, k := range kernels {
-		if _, ok := gpu.Find(k); !ok {
-			return nil, fmt.Errorf("kernels: there is no compute kernel %q", k)
+	withTolerance := "" // one of the kernels, if any
+	for _, name := range kernels {
+		k, ok := env.Kernels.Find(name)
+		if !ok {
+			return nil, fmt.Errorf("kernels: there is no compute kernel %q", name)
+		}
+		if name == gpu.CosineTopK || k.Compare.Tolerance > 0 {
+			withTolerance = name
 		}
 	}
 	var scripts []sim.Script
@@ -106,8 +111,8 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		if s.Device == "" {
 			return nil, fmt.Errorf("lenders: host %d has no device to lend: give its group one, as in device: laptop", s.Host)
 		}
-		if s.Device == "fused" && slices.Contains(kernels, gpu.CosineTopK) {
-			return nil, fmt.Errorf("kernels: these tasks need equal bytes, but host %d rounds %s differently: name other kernels", s.Host, gpu.CosineTopK)
+		if s.Device == "fused" && withTolerance != "" {
+			return nil, fmt.Errorf("kernels: these tasks need equal bytes, but host %d rounds %s differently: name other kernels", s.Host, withTolerance)
 		}
 		for k, space := range s.Spaces {
 			n := i*len(s.Spaces) + k
@@ -142,7 +147,7 @@ func (c *Compute) Scripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 			space = g.Spaces[r.IntN(len(g.Spaces))]
 			at = first + time.Duration(r.Int64N(int64(max(env.Duration-first, 1))))
 		}
-		k, _ := gpu.Find(kernels[r.IntN(len(kernels))])
+		k, _ := env.Kernels.Find(kernels[r.IntN(len(kernels))])
 		input := k.Random(r, max(c.Size, 16))
 		if int(float64(n+1)*c.Spoilt) > int(float64(n)*c.Spoilt) {
 			input = input[:len(input)-1]

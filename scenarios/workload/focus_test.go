@@ -30,7 +30,7 @@ func TestFocusKeepsToItsPhases(t *testing.T) {
 		t.Fatalf("want scripts for the two hosts that have the subject, got %d (%v)", len(scripts), err)
 	}
 	for i, want := range []int{0, phase.Moves} {
-		times, _ := args{scripts[i].Args}.times("times")
+		times, _ := args{list: scripts[i].Args}.times("times")
 		late := 0
 		for _, at := range times {
 			if at > f.Until && (at < phase.Begin || at > phase.End) {

@@ -21,7 +21,7 @@ func Reschedule(scripts []sim.Script, move func(time.Duration) time.Duration) ([
 			if !slices.Contains(scheduleArgs(), a.Name) {
 				continue
 			}
-			times, err := args{[]sim.Arg{a}}.times(a.Name)
+			times, err := args{list: []sim.Arg{a}}.times(a.Name)
 			if err != nil {
 				return nil, fmt.Errorf("script %s at host %d: %w", s.Kind, s.Host, err)
 			}

@@ -177,7 +177,7 @@ func (t *Tasks) requesterScripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	kernels := t.kernels()
 	for _, s := range seats {
 		for _, space := range s.Spaces {
-			source, err := newTaskSource(r.Uint64(), kernels, cmp.Or(t.Size, 16), t.Shape)
+			source, err := newTaskSource(env.Kernels, r.Uint64(), kernels, cmp.Or(t.Size, 16), t.Shape)
 			if err != nil {
 				return nil, err
 			}

@@ -27,6 +27,9 @@ func inputGenerators() map[string]inputGenerator {
 	return all
 }
 
+// IsOtherJob reports whether Tasks.Kernels takes a name for a job or an analysis that is no compute kernel.
+func IsOtherJob(name string) bool { return inputGenerators()[name] != nil }
+
 // taskSource generates the tasks of one requester. A task depends only on the seed and on its time, so a plan holds no
 // inputs, and shrinking can remove a task without changing the others.
 type taskSource struct {
@@ -37,7 +40,7 @@ type taskSource struct {
 	generators []inputGenerator // parallel to names
 }
 
-func newTaskSource(seed uint64, names []string, size int, shape string) (_ taskSource, err error) {
+func newTaskSource(kernels *gpu.Set, seed uint64, names []string, size int, shape string) (_ taskSource, err error) {
 	s := taskSource{seed: seed, size: size, shape: shape, names: names}
 	if len(names) == 0 {
 		return s, fmt.Errorf("kernels: name at least one")
@@ -51,7 +54,7 @@ func newTaskSource(seed uint64, names []string, size int, shape string) (_ taskS
 			}
 		}
 		if generate == nil {
-			k, ok := gpu.Find(name)
+			k, ok := kernels.Find(name)
 			if !ok {
 				return s, fmt.Errorf("kernels: there is no compute kernel %q", name)
 			}
@@ -91,7 +94,7 @@ func parseTaskSource(a args) (taskSource, error) {
 	if err != nil {
 		return taskSource{}, err
 	}
-	return newTaskSource(seed, strings.Fields(a.text("kernels")), size, a.text("shape"))
+	return newTaskSource(a.kernels, seed, strings.Fields(a.text("kernels")), size, a.text("shape"))
 }
 
 // kernels returns the names of the workload's jobs.

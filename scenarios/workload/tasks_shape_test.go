@@ -10,11 +10,11 @@ import (
 )
 
 func TestEveryTaskHasTheShape(t *testing.T) {
-	source, err := newTaskSource(1, []string{gpu.MatMul, gpu.MatMulInt8, gpu.CosineTopK}, 16, "7x5x3")
+	source, err := newTaskSource(nil, 1, []string{gpu.MatMul, gpu.MatMulInt8, gpu.CosineTopK}, 16, "7x5x3")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if source, err = parseTaskSource(args{source.args()}); err != nil { // as from a plan
+	if source, err = parseTaskSource(args{list: source.args()}); err != nil { // as from a plan
 		t.Fatal(err)
 	}
 	var last []byte

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -67,6 +68,7 @@ type Env struct {
 	Groups   map[string][]Seat // by group name
 	Open     func(file string) ([]byte, error)
 	Stop     func() error // polled; an error ends generation. May be nil
+	Kernels  *gpu.Set     // the compute kernels
 
 	// EarlyFault says that a fault begins with the run, so that the channel or page which one client creates for all may not
 	// reach the others. A client that finds none then creates its own.
@@ -203,10 +205,13 @@ func NewSpec(name string) Spec {
 }
 
 // New creates the client that executes a script.
-func New(s sim.Script) (sim.Person, error) {
+func New(s sim.Script) (sim.Person, error) { return NewWith(s, nil) }
+
+// NewWith is New for a script that may name the Custom compute kernels of a set.
+func NewWith(s sim.Script, kernels *gpu.Set) (sim.Person, error) {
 	for _, k := range kinds() {
 		if k.name == s.Kind {
-			p, err := k.newClient(args{s.Args})
+			p, err := k.newClient(args{list: s.Args, kernels: kernels})
 			if err != nil {
 				return nil, fmt.Errorf("script %s at host %d: %w", s.Kind, s.Host, err)
 			}

@@ -101,7 +101,7 @@ func TestScripts(t *testing.T) {
 				if _, err := New(x); err != nil {
 					t.Fatal(err)
 				}
-				a := args{x.Args}
+				a := args{list: x.Args}
 				times, _ := a.times("times")
 				for _, at := range times {
 					if at < 0 || at > max(env.Duration, 3*firstOpTime)+time.Millisecond {
@@ -147,7 +147,7 @@ func TestReturns(t *testing.T) {
 		}
 		greatest := 0
 		for len(scripts) > 0 {
-			a, b := args{scripts[0].Args}, args{scripts[1].Args}
+			a, b := args{list: scripts[0].Args}, args{list: scripts[1].Args}
 			role, _ := b.number("back")
 			greatest = max(greatest, role)
 			was, _ := a.times("times")
@@ -159,7 +159,7 @@ func TestReturns(t *testing.T) {
 			if a.text("was") == "guest" { // there is no other guest to grant to
 				continue
 			}
-			c := args{scripts[0].Args}
+			c := args{list: scripts[0].Args}
 			then, _ := c.times("times")
 			if c.text("do") != "grant" || c.text("was") != "guest" || c.text("back") != "" || then[0] < at[0] {
 				t.Fatalf("the role was given on by %v", scripts[0])

@@ -27,29 +27,43 @@ type Fused struct {
 }
 
 // NewFused returns a device that adds rounding noise to the results of r.
-func NewFused(r *Runner) *Fused { return &Fused{runner: r, kernels: Kernels()} }
+func NewFused(r *Runner) *Fused { return &Fused{runner: r, kernels: KernelsWith(r.Kernels)} }
 
 // NewFusedTab is like NewFused, but spares the jobs that a tab with such a GPU gives to its CPU.
-func NewFusedTab(r *Runner) *Fused { return &Fused{runner: r, kernels: Kernels(), asTab: true} }
+func NewFusedTab(r *Runner) *Fused {
+	return &Fused{runner: r, kernels: KernelsWith(r.Kernels), asTab: true}
+}
 
 // Do computes a job, like Runner.Do.
 func (f *Fused) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
 	if out, work, exact, err = f.runner.Do(job); err != nil {
 		return out, work, exact, err
 	}
-	if f.asTab && !MayRound(job.Kernel, job.Input) {
+	info := f.kernels[job.Kernel]
+	if f.asTab && !mayRound(info, job.Input) {
 		return out, work, exact, nil
 	}
-	switch f.kernels[job.Kernel].Compare {
+	switch info.Compare {
 	case step.CompareTolerance:
-		out = slices.Clone(out)
-		for at := 0; at+4 <= len(out); at += 4 {
-			addNoise(out[at:at+4], out[at:at+4])
-		}
+		out = noisyFloats(out, info.Tolerance)
 	case step.CompareTopK:
 		out = noisyTopK(f.withRunnersUp(job, out))[:len(out)]
 	}
 	return out, work, exact, nil
+}
+
+// noisyFloats adds noise to each number. It spares one so large that this would exceed half of the tolerance, as no device
+// that passes its self-test may.
+func noisyFloats(list []byte, tolerance float64) []byte {
+	noisy := slices.Clone(list)
+	for at := 0; at+4 <= len(list); at += 4 {
+		number, exact := noisy[at:at+4], list[at:at+4]
+		addNoise(number, exact)
+		if !gpu.Tolerance(tolerance/2).Same(number, exact) {
+			copy(number, exact)
+		}
+	}
+	return noisy
 }
 
 // withRunnersUp extends a top-k by the next entries, if there are any.

@@ -31,6 +31,8 @@ type Runner struct {
 	Manifests map[string][]byte
 	// Hosting has the modules of agents, and computes their steps whatever the device.
 	Hosting AgentHosting
+	// Kernels has the Custom kernels, which the device must know too. It may be set before the first job.
+	Kernels *gpu.Set
 
 	device   device.Device
 	fallback device.Device // runs the jobs on which device fails
@@ -101,6 +103,9 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 		})
 		return result.out, result.fuel, true, nil
 	}
+	if k, ok := r.Kernels.FindCustom(job.Kernel); ok {
+		return r.doCustom(k, job)
+	}
 	k, ok := gpu.Find(job.Kernel)
 	if !ok {
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
@@ -117,14 +122,14 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 		return nil, 0, true, err
 	}
 	res := r.entry(job)
-	rounds := k.Floats && r.device.Info().Inexact
-	mayRound := rounds && MayRound(job.Kernel, job.Input)
-	res.once.Do(func() { res.out, res.err = r.compute(k, job.Input, rounds && !mayRound) })
+	rounds := k.Floats && r.device.Info().IsInexact(k.Name)
+	isRounded := rounds && MayRound(k, job.Input)
+	res.once.Do(func() { res.out, res.err = r.compute(k, job.Input, rounds && !isRounded) })
 	if _, isInvalid := errors.AsType[*gpu.InputError](res.err); isInvalid {
 		r.count(func(s *Stats) { s.Refused++ })
 		return nil, 0, true, res.err
 	}
-	return res.out, in.Work, k.Compare.Name == gpu.Exact().Name && !mayRound, res.err
+	return res.out, in.Work, !isRounded, res.err
 }
 
 // entry returns a job's cache entry, creating it if necessary.
@@ -173,13 +178,15 @@ func (r *Runner) compute(k gpu.Kernel, input []byte, unfit bool) ([]byte, error)
 	if _, invalid := k.Work(input); invalid != nil { // its text enters the digest, so no device has a say in it
 		return nil, invalid
 	}
+	r.countFallback(deviceErr)
+	return r.fallback.Do(kernel, input)
+}
+
+func (r *Runner) countFallback(deviceErr error) {
 	r.count(func(s *Stats) {
 		s.FellBack++
-		if s.Failure == "" {
-			s.Failure = deviceErr.Error()
-		}
+		s.Failure = cmp.Or(s.Failure, deviceErr.Error())
 	})
-	return r.fallback.Do(kernel, input)
 }
 
 func (r *Runner) count(f func(*Stats)) {

@@ -220,9 +220,9 @@ func testTabKernels(b *tab, want string) {
 		for i, got := range b.runAll(list...) {
 			input := list[i].Input
 			out, work, _ := k.Reference(input)
-			right := bytes.Equal(got.Out, out) || k.Floats && MayRound(k.Name, input) && k.Close(input, got.Out, out)
+			right := bytes.Equal(got.Out, out) || k.Floats && MayRound(k, input) && k.Close(input, got.Out, out)
 			// A GPU that rounds differently leaves the other floating-point jobs to the CPU.
-			placed := got.Device == want || k.Floats && !MayRound(k.Name, input) && got.Device == device.CPU
+			placed := got.Device == want || k.Floats && !MayRound(k, input) && got.Device == device.CPU
 			if !right || !placed || got.Work != work {
 				b.Errorf("%s, input %d: on %q, work %d, error %q; want the reference's output on %q, work %d",
 					k.Name, i, got.Device, got.Work, got.Err, want, work)

@@ -58,7 +58,10 @@ func IsFile(device string) bool {
 func Name(device string) string { return device[strings.LastIndexAny(device, `/\`)+1:] }
 
 // Parse reads a profile. Its error lists all mistakes, each with the file and the line.
-func Parse(file string, b []byte) (*Profile, error) {
+func Parse(file string, b []byte) (*Profile, error) { return ParseWith(file, b, nil) }
+
+// ParseWith is Parse for a program with further compute kernels.
+func ParseWith(file string, b []byte, custom []string) (*Profile, error) {
 	if len(b) > maxBytes {
 		return nil, fmt.Errorf("%s has over %d MiB, which no device profile has", file, maxBytes>>20)
 	}
@@ -74,7 +77,7 @@ func Parse(file string, b []byte) (*Profile, error) {
 	case p.Version != Version:
 		doc.Fail("lgos-sim-device", "the version must be %d", Version)
 	}
-	p.validate(doc)
+	p.validate(doc, custom)
 	err := doc.Err()
 	if err != nil {
 		return nil, err
@@ -88,16 +91,18 @@ func comparePoints(a, b Point) int {
 	return cmp.Or(cmp.Compare(a.Kernel, b.Kernel), cmp.Compare(a.Work, b.Work))
 }
 
-func (p *Profile) validate(doc *yamlfile.Document) {
+func (p *Profile) validate(doc *yamlfile.Document, custom []string) {
 	if len(p.Points) == 0 || len(p.Points) > MaxPoints {
 		doc.Fail("times", "there are %d; a profile has 1 to %d", len(p.Points), MaxPoints)
 		return
 	}
-	kernels := slices.Concat(gpu.Names(), gpu.ModelJobs())
+	kernels := slices.Concat(gpu.Names(), gpu.ModelJobs(), custom)
 	for i := range p.Points {
 		x := &p.Points[i]
 		at := fmt.Sprintf("times[%d]", i)
-		x.Kernel = cmp.Or(yamlfile.Match(x.Kernel, kernels), x.Kernel)
+		if !slices.Contains(custom, x.Kernel) {
+			x.Kernel = cmp.Or(yamlfile.Match(x.Kernel, kernels), x.Kernel)
+		}
 		if !slices.Contains(kernels, x.Kernel) {
 			doc.Fail(at+".kernel", "%s", suggest.Unknown("compute kernel", x.Kernel, kernels))
 		}

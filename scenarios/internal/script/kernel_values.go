@@ -86,7 +86,7 @@ func kernelOf(with map[string]any) string {
 func kernelInput(kernel string, written any) ([]byte, error) {
 	form, known := kernelForms()[kernel]
 	if !known {
-		return nil, fmt.Errorf("only a compute kernel takes numbers, and %q is none; write bytes in hexadecimal, or {path: FILE}", kernel)
+		return nil, fmt.Errorf("only a built-in compute kernel takes numbers, and %q is none; write bytes in hexadecimal, or {path: FILE}", kernel)
 	}
 	fields, isMapping := written.(map[string]any)
 	if !isMapping && len(form.keys) == 1 {

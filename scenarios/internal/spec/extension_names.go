@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -17,9 +18,18 @@ const (
 	faultPrefix    = "fault "
 	strategyPrefix = "strategy "
 	processPrefix  = "process "
+	kernelPrefix   = "compute kernel "
 )
 
 type extension interface{ storedName() string }
+
+// storedName returns the name of an extension. A compute kernel's type is of another package, and so lacks the method.
+func storedName(e any) string {
+	if k, isKernel := e.(gpu.Custom); isKernel {
+		return kernelPrefix + k.Name
+	}
+	return e.(extension).storedName()
+}
 
 func (c CheckerKind) storedName() string { return checkerPrefix + c.Name }
 func (p ProcessKind) storedName() string { return processPrefix + p.Name }
@@ -38,9 +48,9 @@ func (f FaultKind) storedName() string {
 	return faultPrefix + f.NewSpec().Kind()
 }
 
-func storedNames[E extension](list []E) (names []string) {
+func storedNames[E any](list []E) (names []string) {
 	for _, e := range list {
-		names = append(names, e.storedName())
+		names = append(names, storedName(e))
 	}
 	return names
 }
@@ -51,11 +61,11 @@ func (x Extensions) Names() []string {
 	for _, name := range slices.Sorted(maps.Keys(x.Strategies)) {
 		names = append(names, strategyPrefix+name)
 	}
-	return append(names, storedNames(x.Processes)...)
+	return slices.Concat(names, storedNames(x.Processes), storedNames(x.Kernels))
 }
 
 // pick returns the extensions of a list that are among names, in the order of names.
-func pick[E extension](list []E, names []string) (picked []E) {
+func pick[E any](list []E, names []string) (picked []E) {
 	have := storedNames(list)
 	for _, name := range names {
 		if i := slices.Index(have, name); i >= 0 {
@@ -76,6 +86,7 @@ func (x Extensions) Select(names []string) (Extensions, error) {
 	x.Workloads = pick(x.Workloads, names)
 	x.Faults = pick(x.Faults, names)
 	x.Processes = pick(x.Processes, names)
+	x.Kernels = pick(x.Kernels, names)
 	x.Strategies = maps.Clone(x.Strategies)
 	for name := range x.Strategies {
 		if !slices.Contains(names, strategyPrefix+name) {
@@ -86,9 +97,9 @@ func (x Extensions) Select(names []string) (Extensions, error) {
 }
 
 // merged returns both lists, without the old extensions whose names recur.
-func merged[E extension](old, added []E) []E {
+func merged[E any](old, added []E) []E {
 	names := storedNames(added)
-	kept := slices.DeleteFunc(slices.Clone(old), func(e E) bool { return slices.Contains(names, e.storedName()) })
+	kept := slices.DeleteFunc(slices.Clone(old), func(e E) bool { return slices.Contains(names, storedName(e)) })
 	return append(kept, added...)
 }
 
@@ -104,6 +115,7 @@ func Extend(s Scenario, added Extensions) Scenario {
 		Faults:     merged(old.Faults, added.Faults),
 		Strategies: Strategies{},
 		Processes:  merged(old.Processes, added.Processes),
+		Kernels:    merged(old.Kernels, added.Kernels),
 	}
 	maps.Copy(x.Strategies, old.Strategies)
 	maps.Copy(x.Strategies, added.Strategies)
@@ -116,7 +128,7 @@ func NeededExtensions(s *Scenario, set map[string]string, plan *sim.Plan) []stri
 	if x.IsEmpty() {
 		return nil
 	}
-	used := slices.Concat(storedNames(x.Checkers), storedNames(x.Processes))
+	used := slices.Concat(storedNames(x.Checkers), storedNames(x.Processes), storedNames(x.Kernels))
 	used = append(used, strategyPrefix+cmp.Or(set["strategy"], s.Node.Strategy))
 	for _, w := range s.Work {
 		used = append(used, workloadPrefix+w.Kind())

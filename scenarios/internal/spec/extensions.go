@@ -9,21 +9,26 @@ import (
 	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
+	"github.com/lifegraph-os/lgos-sim/node/agent"
+	"github.com/lifegraph-os/lgos-sim/node/ingest"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
-// Extensions holds the code that a program adds to the built-in kinds. Checkers and processes join every run; a scenario
-// selects the others by name. Tools do several runs at once, so the functions must be safe for concurrent use.
+// Extensions holds the code that a program adds to the built-in kinds. Checkers, processes and compute kernels join every run;
+// a scenario selects the others by name. Tools do several runs at once, so the functions must be safe for concurrent use.
 type Extensions struct {
 	Checkers   []CheckerKind
 	Workloads  []WorkloadKind
 	Faults     []FaultKind
 	Strategies Strategies
 	Processes  []ProcessKind
+	Kernels    []gpu.Custom
 }
 
 // CheckerKind is a checker that joins every run.
@@ -120,7 +125,22 @@ func CheckExtensions(x Extensions) error {
 			errs = append(errs, fmt.Errorf("scenarios.Extensions.Strategies[%q]: set a constructor", name))
 		}
 	}
-	return errors.Join(errs...)
+	_, err := KernelSet(x)
+	return errors.Join(append(errs, err)...)
+}
+
+// KernelSet returns the compute kernels of one run or benchmark.
+func KernelSet(x Extensions) (*gpu.Set, error) {
+	set, err := gpu.NewSet(x.Kernels...)
+	if err != nil {
+		return nil, fmt.Errorf("scenarios.Extensions.Kernels%w", err)
+	}
+	for i, k := range x.Kernels {
+		if workload.IsOtherJob(k.Name) || slices.Contains([]string{step.Fetch, agent.StepJob, ingest.Job}, k.Name) {
+			return nil, fmt.Errorf("scenarios.Extensions.Kernels[%d]: the name %q is taken; choose another", i, k.Name)
+		}
+	}
+	return set, nil
 }
 
 // UnionsWith is Unions with the kinds of valid extensions.

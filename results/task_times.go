@@ -3,6 +3,7 @@ package results
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -23,21 +24,60 @@ func (r *Record) TaskTimes() (times []Distribution) {
 	return times
 }
 
+// computeMetric returns a metric of the checker compute.
+func (r *Record) computeMetric(name string) (value float64, ok bool) {
+	verdict, _ := r.Verdict("compute")
+	i := slices.IndexFunc(verdict.Metrics, func(m Metric) bool { return m.Name == name })
+	if i < 0 {
+		return 0, false
+	}
+	return verdict.Metrics[i].Value, true
+}
+
+// TaskCost is what a run spent for each task that settled.
+type TaskCost struct {
+	WorkerSeconds float64
+	Bytes         float64 // for each private task; 0 if none settled, since a public one travels as operations to every replica
+}
+
+// TaskCost returns false if no task settled.
+func (r *Record) TaskCost() (c TaskCost, ok bool) {
+	c.Bytes, _ = r.computeMetric("bytes per private task")
+	c.WorkerSeconds, ok = r.computeMetric("worker time per task")
+	return c, ok
+}
+
+// String returns a sentence without a full stop.
+func (c TaskCost) String() string {
+	seconds, _ := strconv.ParseFloat(fmt.Sprintf("%.3g", c.WorkerSeconds), 64) // three digits, without an exponent
+	text := strconv.FormatFloat(seconds, 'f', -1, 64) + " worker-seconds"
+	if c.Bytes > 0 {
+		text = Amount(c.Bytes, "B") + " and " + text
+	}
+	return "a task cost " + text + " on average"
+}
+
+// NoVerdictOnSharing stands for the comparison with computing locally, where that would rest on round numbers.
+const NoVerdictOnSharing = "no verdict on sharing: it needs a measured device, such as xeon, for requesters and workers"
+
+// HasMeasuredTasks reports whether tasks ran on devices, and all their times, local and shared, are from measured profiles.
+func (r *Record) HasMeasuredTasks() bool {
+	local, _ := r.Distribution(localTime)
+	measured, _ := r.computeMetric("tasks between measured devices")
+	return local.Count > 0 && int(measured) == local.Count
+}
+
 // LocalComparison says whether the requesters would have been faster on their own. It is empty if no task ran on a device.
 func (r *Record) LocalComparison() string {
 	local, _ := r.Distribution(localTime)
-	if local.Count == 0 {
+	switch {
+	case local.Count == 0:
 		return ""
+	case !r.HasMeasuredTasks():
+		return NoVerdictOnSharing
 	}
-	verdict, _ := r.Verdict("compute")
-	count := func(name string) int {
-		i := slices.IndexFunc(verdict.Metrics, func(m Metric) bool { return m.Name == name })
-		if i < 0 {
-			return 0
-		}
-		return int(verdict.Metrics[i].Value)
-	}
-	winner, tasks := "computing locally would have been faster", count("tasks faster locally")
+	faster, _ := r.computeMetric("tasks faster locally")
+	winner, tasks := "computing locally would have been faster", int(faster)
 	if 2*tasks < local.Count {
 		winner, tasks = "sharing was faster", local.Count-tasks
 	}
@@ -52,11 +92,7 @@ func (r *Record) LocalComparison() string {
 	if all.Finished < all.Asked {
 		noun += ", but " + Integer(all.Asked-all.Finished) + " did not settle"
 	}
-	text := fmt.Sprintf("%s for %s of %s %s; locally, p50 is %s", winner, Integer(tasks), Integer(local.Count), noun, Amount(local.At(0.5), local.Unit))
-	if count("tasks without a local device") > 0 {
-		text += ", if a requester without a device had its worker's"
-	}
-	return text
+	return fmt.Sprintf("%s for %s of %s %s; locally, p50 is %s", winner, Integer(tasks), Integer(local.Count), noun, Amount(local.At(0.5), local.Unit))
 }
 
 // SoftwareRenderer follows the name of a device profile in the warning that it is not of a GPU.
@@ -83,7 +119,14 @@ func (v *runView) taskTimes(times []Distribution) figure {
 	if last := times[len(times)-1]; last.Count < settled {
 		f.Caption += fmt.Sprintf(" The parts leave out the %s that settled without an honest worker's result.", Integer(settled-last.Count))
 	}
-	if local := v.LocalComparison(); local != "" {
+	if cost, ok := v.TaskCost(); ok {
+		f.Caption += " Here " + cost.String() + "."
+	}
+	switch local := v.LocalComparison(); local {
+	case "":
+	case NoVerdictOnSharing:
+		f.Caption += " There is " + local + "."
+	default:
 		f.Caption += " In this run, " + local + "."
 	}
 	for _, w := range v.Warnings {

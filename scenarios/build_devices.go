@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	_ "embed"
 	"fmt"
 	"maps"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
@@ -39,7 +41,13 @@ func (b *builder) devices(r *runner.Runner) map[string]sim.Device {
 // unmeasuredDevice gives the times of the jobs that a profile's file lacks.
 const unmeasuredDevice = "desktop"
 
-// measuredDevice is a profile from a file. It remembers for which jobs of the run the file had no measurement.
+// xeonProfile is the built-in device xeon.
+//
+//go:embed devices/xeon.yaml
+var xeonProfile []byte
+
+// measuredDevice is a profile from a file, or the built-in one that was measured. It remembers for which jobs of the run it had no
+// measurement.
 type measuredDevice struct {
 	file    string
 	profile *deviceprofile.Profile
@@ -53,10 +61,19 @@ type measuredDevice struct {
 // readDevices reads the profiles that groups name, as data files, so that the plan holds a copy of each.
 func (b *builder) readDevices() error {
 	for i, g := range b.scenario.Groups {
-		if !deviceprofile.IsFile(g.Device) || slices.ContainsFunc(b.measured, func(m *measuredDevice) bool { return m.file == g.Device }) {
+		if b.measuredDevice(g.Device) != nil {
 			continue
 		}
-		text, err := b.data.open(g.Device)
+		var text []byte
+		var err error
+		switch {
+		case g.Device == spec.MeasuredCPU:
+			text = xeonProfile
+		case deviceprofile.IsFile(g.Device):
+			text, err = b.data.open(g.Device)
+		default:
+			continue
+		}
 		if err != nil {
 			return fmt.Errorf("groups[%d].device: %w", i, err)
 		}
@@ -67,6 +84,25 @@ func (b *builder) readDevices() error {
 		b.measured = append(b.measured, &measuredDevice{file: g.Device, profile: p, unmeasured: map[string]bool{}, larger: map[string]bool{}, fallbacks: map[string]bool{}})
 	}
 	return nil
+}
+
+// measuredDevice returns the profile of a name, or nil if the name is that of round numbers.
+func (b *builder) measuredDevice(name string) *measuredDevice {
+	i := slices.IndexFunc(b.measured, func(m *measuredDevice) bool { return m.file == name })
+	if i < 0 {
+		return nil
+	}
+	return b.measured[i]
+}
+
+// isMeasured reports whether the time of a compute kernel on a host's device rests on a measurement.
+func (b *builder) isMeasured(h sim.HostID, kernel string) bool {
+	m := b.measuredDevice(b.config.Seats[h-1].Device)
+	if m == nil {
+		return false
+	}
+	_, basis := m.profile.Time(kernel, 1)
+	return basis != deviceprofile.Unmeasured
 }
 
 // Time implements sim.JobTimes.

@@ -52,7 +52,7 @@ const maxRoles = 1500
 
 // newLayout assigns groups and identities to hosts and hosts to spaces, and creates the spaces.
 func newLayout(s *Scenario, nodes int, charter op.CharterVersion, seed sim.Seed, stopped func() error) (*layout, error) {
-	sizes, err := groupSizes(s, nodes)
+	sizes, err := spec.GroupSizes(s, nodes)
 	if err != nil {
 		return nil, err
 	}
@@ -119,31 +119,6 @@ func (c *layout) groups() map[string]netsim.HostSet {
 		all[m.group.Name] = hosts
 	}
 	return all
-}
-
-// groupSizes returns the number of hosts in each group.
-func groupSizes(s *Scenario, nodes int) ([]int, error) {
-	sizes := make([]int, len(s.Groups))
-	left, rest := nodes, -1
-	for i, g := range s.Groups {
-		switch {
-		case g.Count > 0 || spec.IsEmpty(g):
-			sizes[i] = g.Count
-		case g.Share > 0:
-			sizes[i] = max(1, int(float64(g.Share*float64(nodes))+0.5))
-		default:
-			rest = i
-			continue
-		}
-		left -= sizes[i]
-	}
-	if left < 0 || left > 0 && rest < 0 {
-		return nil, fmt.Errorf("scenario %s: its groups add up to %d hosts but the run has %d nodes; change --nodes or the groups", s.Name, nodes-left, nodes)
-	}
-	if rest >= 0 {
-		sizes[rest] = left
-	}
-	return sizes, nil
 }
 
 // identities generates the key seeds of n users, sorted by public key, so that the order of hosts agrees with the order in

@@ -299,7 +299,7 @@ func TestCrashesFindHostsUp(t *testing.T) {
 func TestSomeWriteTwice(t *testing.T) {
 	for _, s := range All() {
 		for _, nodes := range sizesTried {
-			sizes, err := groupSizes(&s, nodes)
+			sizes, err := spec.GroupSizes(&s, nodes)
 			if err != nil {
 				t.Fatal(err)
 			}

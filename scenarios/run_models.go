@@ -31,6 +31,7 @@ func (b *builder) useRunner(r *runner.Runner) *references {
 	b.truth.JobTime = func(h sim.HostID, kernel string, work uint64) time.Duration {
 		return b.config.Devices[b.config.Seats[h-1].Device].JobTime(kernel, work)
 	}
+	b.truth.IsJobTimeMeasured = b.isMeasured
 	stop := b.config.Stop
 	b.config.Stop = func() string {
 		if r.Err() != nil {

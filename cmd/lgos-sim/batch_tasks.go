@@ -37,12 +37,27 @@ func (p *printer) taskTimesOfSeeds(records []*results.Record, inFull bool) {
 	p.row("tasks   ", text)
 	if !inFull {
 		p.percentilesOfSeeds(records, settleTime)
+		p.costOfSeeds(records)
 		return
 	}
 	for _, name := range append(names, localTime) {
 		p.percentilesOfSeeds(records, name)
 	}
+	p.costOfSeeds(records)
 	p.sharingOfSeeds(records)
+}
+
+// costOfSeeds prints the mean of the runs' costs of a task, if any run has one.
+func (p *printer) costOfSeeds(records []*results.Record) {
+	var bytes, seconds []float64
+	for _, r := range records {
+		if cost, ok := r.TaskCost(); ok {
+			bytes, seconds = append(bytes, cost.Bytes), append(seconds, cost.WorkerSeconds)
+		}
+	}
+	if len(bytes) > 0 {
+		p.row("        ", results.TaskCost{Bytes: confidence.Of(bytes).Mean, WorkerSeconds: confidence.Of(seconds).Mean}.String())
+	}
 }
 
 // percentilesOfSeeds prints one row of task times, if any run has them.
@@ -70,6 +85,10 @@ func (p *printer) percentilesOfSeeds(records []*results.Record, name string) {
 
 // sharingOfSeeds says whether sharing was faster for most tasks. A task that failed or is still open counts against it.
 func (p *printer) sharingOfSeeds(records []*results.Record) {
+	if slices.ContainsFunc(records, func(r *results.Record) bool { return r.LocalComparison() == results.NoVerdictOnSharing }) {
+		p.row("        ", results.NoVerdictOnSharing)
+		return
+	}
 	var shares []float64
 	for _, r := range records {
 		local, _ := r.Distribution(localTime)

@@ -16,6 +16,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/quantity"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/bench"
 )
 
@@ -23,7 +24,6 @@ import (
 type gossipFlags struct {
 	bench.GossipOptions
 	set, loss, limit []string
-	scenario         string
 	all              bool
 }
 
@@ -43,9 +43,8 @@ func newBenchGossip() *cobra.Command {
 		"  lgos-sim bench gossip --strategy flood --nodes 1000 --fail 0.4,0.6 --plot failure.svg\n" +
 		"  lgos-sim bench gossip --curve size --set bandwidth=5Mbit:20Mbit --plot size.html\n" +
 		"  lgos-sim bench gossip --nodes 30 --limit p99=2s,delivered=99.9% --plot limit.html"
-	cmd.PreRunE = f.loadScenario
 	flags := cmd.Flags()
-	flags.StringVar(&f.scenario, "scenario", "", "take the network, groups and faults from the scenario `FILE` or name")
+	addScenarioFlag(cmd, &f.Scenario, "take the network, groups and faults from the scenario `FILE` or name")
 	flags.StringSliceVar(&f.Strategies, "strategy", nil, "strategies (default plumtree,gossipsub,flood)")
 	flags.IntSliceVar(&f.Nodes, "nodes", nil, "numbers of nodes (default 100,1000, or the scenario's)")
 	flags.IntSliceVar(&f.Degrees, "degree", nil, "neighbours per node; 0: each strategy's own (default: equal for all)")
@@ -64,18 +63,25 @@ func newBenchGossip() *cobra.Command {
 	return cmd
 }
 
-// loadScenario reads the scenario of --scenario, which no output may replace.
-func (f *gossipFlags) loadScenario(cmd *cobra.Command, _ []string) error {
-	if !cmd.Flags().Changed("scenario") {
-		return nil
+// addScenarioFlag adds --scenario to a benchmark, which then finds that scenario in *into. No output may replace its file.
+func addScenarioFlag(cmd *cobra.Command, into **scenarios.Scenario, usage string) {
+	name := cmd.Flags().String("scenario", "", usage)
+	earlier := cmd.PreRun // cobra would skip it
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		if earlier != nil {
+			earlier(cmd, args)
+		}
+		if !cmd.Flags().Changed("scenario") {
+			return nil
+		}
+		s, err := findScenario(*name)
+		if err != nil {
+			return err
+		}
+		printWarnings(cmd.ErrOrStderr(), s)
+		*into = &s
+		return outputFiles(cmd, flagInputs(cmd, "scenario"), "json", "csv", "plot", "save")
 	}
-	s, err := findScenario(f.scenario)
-	if err != nil {
-		return err
-	}
-	printWarnings(cmd.ErrOrStderr(), s)
-	f.Scenario = &s
-	return outputFiles(cmd, flagInputs(cmd, "scenario"), "json", "csv", "plot", "save")
 }
 
 // scenarioHash identifies the content of --scenario. It is empty without that flag.

@@ -38,6 +38,9 @@ func TestTaskTimesOfSeeds(t *testing.T) {
 	var records []*results.Record
 	for _, seconds := range []float64{1, 2, 3} {
 		records = append(records, &results.Record{
+			Verdicts: []results.Verdict{{Checker: "compute", Metrics: []results.Metric{
+				{Name: "tasks between measured devices", Value: 1}, {Name: "worker time per task", Value: seconds / 1e5}, {Name: "bytes per private task", Value: 500},
+			}}},
 			Delays: []results.Delay{{Name: settleTime, Asked: 4, Finished: 1, Failed: 3}},
 			Distributions: []results.Distribution{
 				results.Summarize(settleTime, "s", []float64{seconds}, 4), results.Summarize(localTime, "s", []float64{9}, 1),
@@ -46,10 +49,16 @@ func TestTaskTimesOfSeeds(t *testing.T) {
 	}
 	var b strings.Builder
 	newPrinter(&b).taskTimesOfSeeds(records, true)
-	for _, want := range []string{"3 of 12 settled, 9 failed", "2 s ± 2.48 s", "25 ± 0 % of the tasks: computing locally wins"} {
+	for _, want := range []string{"3 of 12 settled, 9 failed", "2 s ± 2.48 s", "500 B and 0.00002 worker-seconds", "25 ± 0 % of the tasks: computing locally wins"} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("no %q in\n%s", want, &b)
 		}
+	}
+	records[1].Verdicts = nil
+	b.Reset()
+	newPrinter(&b).taskTimesOfSeeds(records, true)
+	if strings.Contains(b.String(), "wins") || !strings.Contains(b.String(), "no verdict on sharing") {
+		t.Errorf("one run has no measured devices, but there is a verdict:\n%s", &b)
 	}
 }
 

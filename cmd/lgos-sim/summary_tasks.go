@@ -32,7 +32,7 @@ func settledShare(r *results.Record) string {
 	return fmt.Sprintf("   %s of %s tasks", results.Integer(d.Finished), results.Integer(d.Asked))
 }
 
-// taskTimes prints the percentiles of the time to settle and of its parts, and whether sharing paid.
+// taskTimes prints the percentiles of the time to settle and of its parts, what a task cost, and whether sharing paid.
 func (p *printer) taskTimes(r *results.Record) {
 	for i, d := range r.TaskTimes() {
 		head, name, counts := "          ", taskRowName(d.Name), ""
@@ -42,6 +42,9 @@ func (p *printer) taskTimes(r *results.Record) {
 		}
 		at := func(q float64) string { return results.Amount(d.At(q), d.Unit) }
 		fmt.Fprintf(p, "%s%-16s p50 %8s   p90 %8s   p99 %8s%s\n", head, name, at(0.5), at(0.9), at(0.99), counts)
+	}
+	if cost, ok := r.TaskCost(); ok {
+		p.row("          ", cost.String())
 	}
 	local := r.LocalComparison()
 	if local != "" {

@@ -197,6 +197,7 @@ func TestEveryTasksRowByHand(t *testing.T) {
 			c := TasksCase{Strategy: s.name, Workers: 5, Tasks: 4}
 			got, err := new(TasksOptions).measure(c, s.tasks, 1)
 			want := TasksRun{Seed: 1, Digest: got.Digest, Settled: 4, Redundancy: executions[s.name]}
+			want.Bytes, want.WorkerTime, want.Settling = got.Bytes, got.WorkerTime, got.Settling // TestTasksOfAKernel has these
 			if err != nil || got != want {
 				t.Errorf("%s in bursts of %d: want %+v, got %+v: %v", s.name, s.tasks.Burst, want, got, err)
 			}

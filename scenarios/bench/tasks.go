@@ -28,8 +28,15 @@ type TasksOptions struct {
 	Seed       uint64    // of the first run of each case
 	Repeat     int       // runs per case, with consecutive seeds
 	Jobs       int       // the most runs at once; 0 means 1
-	Progress   func(string)
-	Stop       func() string
+
+	// Kernel is the job of every task, and Shape its sides, as in the workload tasks. Empty means those of Scenario, or small jobs.
+	Kernel, Shape string
+	// Scenario replaces the network, the hosts, the faults and the workloads. It must have one workload tasks, whose strategy and
+	// workers are varied. Workers must then be 0.
+	Scenario *scenarios.Scenario
+
+	Progress func(string)
+	Stop     func() string
 }
 
 // TasksCase is a configuration whose runs differ only in their seed.
@@ -39,7 +46,10 @@ type TasksCase struct {
 	Cheat     float64 `json:"cheat"`
 	Workers   int     `json:"workers"`
 	Tasks     int     `json:"tasks"`
-	Audit     float64 `json:"audit,omitempty"` // missing if it is the default, or the strategy has no audits
+	Audit     float64 `json:"audit,omitempty"`  // missing if it is the default, or the strategy has no audits
+	Kernel    string  `json:"kernel,omitempty"` // as in TasksOptions, like the next two
+	Shape     string  `json:"shape,omitempty"`
+	Scenario  string  `json:"scenario,omitempty"` // its name
 }
 
 // TasksRun holds what the compute checker counted in one run.
@@ -52,6 +62,9 @@ type TasksRun struct {
 	Upheld     float64 `json:"wrong_upheld"`   // of Returned, those of the tasks that Standing counts
 	Redundancy float64 `json:"redundancy"`
 	Convicted  float64 `json:"convicted"`
+	Bytes      float64 `json:"bytes_per_task"`
+	WorkerTime float64 `json:"worker_s_per_task"`
+	Settling   float64 `json:"settle_p50_s"` // the median time to settle
 	Digest     string  `json:"digest"`
 }
 
@@ -61,8 +74,8 @@ const benchAudit = 0.2
 // maxQuorum is the largest quorum that a task may ask for.
 const maxQuorum = 16
 
-// taskStrategy is a row of the benchmark: the settings of its tasks, and the share of tasks that theory expects to end
-// with a wrong result. The formula returns NaN if there is none.
+// taskStrategy is a row of the benchmark: the settings of its tasks, which name a kernel if it can verify no other,
+// and the share of tasks that theory expects to end with a wrong result. The formula returns NaN if there is none.
 type taskStrategy struct {
 	name    string
 	tasks   workload.Tasks
@@ -84,7 +97,7 @@ func taskStrategies(audit float64) []taskStrategy {
 		quorumStrategy(2), quorumStrategy(3),
 		{"boinc", workload.Tasks{Verify: []string{"adaptive"}, Audit: new(0.0), Referee: "none"}, func(TasksCase) float64 { return math.NaN() }},
 		sampled("adaptive"), sampled("spot-check"), sampled("validator"),
-		{"bisection", workload.Tasks{Verify: []string{"bisection"}, Steps: 4}, func(c TasksCase) float64 { return c.Cheat * c.Byzantine * c.Byzantine }},
+		{"bisection", workload.Tasks{Verify: []string{"bisection"}, Steps: 4, Kernels: []string{gpu.PageRankStep}}, func(c TasksCase) float64 { return c.Cheat * c.Byzantine * c.Byzantine }},
 	}
 }
 
@@ -178,18 +191,26 @@ func (o *TasksOptions) cases() ([]TasksCase, error) {
 			return nil, fmt.Errorf("--strategy %s: there is no such strategy; there are %s, and quorum-N for N from 1 to %d",
 				name, strings.Join(TaskStrategies(), ", "), maxQuorum)
 		}
+		if err := o.checkFits(name); err != nil {
+			return nil, err
+		}
 	}
 	audit := math.Round(1000*cmp.Or(o.Audit, benchAudit)) / 1000 // as a task has it
 	if !(audit > 0 && audit <= 1) {
 		return nil, fmt.Errorf("--audit %v: give a fraction from 0.001 to 1", o.Audit)
 	}
+	load, rates, err := o.load()
+	if err != nil {
+		return nil, err
+	}
 	var all []TasksCase
-	for _, base := range vary([]TasksCase{{}}, o.Cheat, []float64{1, 0.01}, func(c *TasksCase, rate float64) { c.Cheat = rate }) {
+	for _, base := range vary([]TasksCase{load}, o.Cheat, rates, func(c *TasksCase, rate float64) { c.Cheat = rate }) {
 		tasks, shares, strategies := 2000, []float64{0.1, 0.2, 0.3}, TaskStrategies()
 		if base.cheatsRarely() {
 			tasks, shares, strategies = 30_000, []float64{0.2}, []string{"boinc", "adaptive", "spot-check", "validator"}
 		}
-		base.Workers, base.Tasks = cmp.Or(o.Workers, base.defaultWorkers()), cmp.Or(o.Tasks, tasks)
+		strategies = where(strategies, func(name string) bool { return o.checkFits(name) == nil })
+		base.Workers, base.Tasks = cmp.Or(o.Workers, base.Workers, base.defaultWorkers()), cmp.Or(o.Tasks, base.Tasks, tasks)
 		cases := vary([]TasksCase{base}, o.Strategies, strategies, func(c *TasksCase, name string) {
 			c.Strategy = name
 			if audit != benchAudit && HasAudits(name) {
@@ -221,6 +242,10 @@ func (c TasksCase) defaultWorkers() int {
 
 func (c TasksCase) cheaters() int { return int(math.Round(c.Byzantine * float64(c.Workers))) }
 
+func (c TasksCase) clique() *scenarios.Liar {
+	return &scenarios.Liar{Spec: &byzantine.Cheater{Rate: c.Cheat, Clique: true}}
+}
+
 // scenario returns a quiet network in which two members run tasks, at a rate that leaves the workers idle most of the
 // time. Otherwise the draw would favour whoever is free.
 func (c TasksCase) scenario(tasks workload.Tasks) scenarios.Scenario {
@@ -235,24 +260,31 @@ func (c TasksCase) scenario(tasks workload.Tasks) scenarios.Scenario {
 			{Name: "requesters", Role: "member"},
 		},
 	}
-	s.Sample = s.Duration / 2
 	tasks.Workers, tasks.Validators, tasks.Requesters = []string{"workers"}, []string{"validators"}, []string{"requesters"}
-	tasks.Tasks, tasks.Kernels = c.Tasks, []string{gpu.PageRankStep}
+	tasks.Tasks, tasks.Shape = c.Tasks, c.Shape
+	if tasks.Kernels == nil {
+		tasks.Kernels = []string{cmp.Or(c.Kernel, gpu.PageRankStep)}
+	}
+	s.Duration += c.extraTime(tasks.Kernels[0])
 	if c.cheaters() > 0 {
-		clique := &scenarios.Liar{Spec: &byzantine.Cheater{Rate: c.Cheat, Clique: true}}
-		s.Groups = append(s.Groups, scenarios.Group{Name: "cheaters", Count: c.cheaters(), Role: "member", Device: "laptop", Liar: clique})
+		s.Groups = append(s.Groups, scenarios.Group{Name: "cheaters", Count: c.cheaters(), Role: "member", Device: "laptop", Liar: c.clique()})
 		tasks.Workers = append(tasks.Workers, "cheaters")
 	}
+	s.Sample = s.Duration / 2
 	s.Work = []scenarios.Work{{Spec: &tasks}}
 	return s
 }
 
 func (o *TasksOptions) measure(c TasksCase, tasks workload.Tasks, seed uint64) (TasksRun, error) {
-	r, err := runChecked(c.name(), c.scenario(tasks), seed, o.Stop)
+	r, err := runChecked(c.name(), o.scenarioOf(c, tasks), seed, o.Stop)
 	if err != nil {
 		return TasksRun{}, err
 	}
-	run := TasksRun{Seed: seed, Digest: r.Digest}
+	cost, _ := r.TaskCost()
+	run := TasksRun{Seed: seed, Digest: r.Digest, Bytes: cost.Bytes, WorkerTime: cost.WorkerSeconds}
+	if times := r.TaskTimes(); len(times) > 0 {
+		run.Settling = times[0].At(0.5)
+	}
 	return run, readMetrics(r, map[string]*float64{
 		"private tasks settled": &run.Settled, "wrong results returned": &run.Returned, "wrong results accepted": &run.Accepted,
 		"wrong results standing": &run.Standing, "redundancy": &run.Redundancy, "workers convicted": &run.Convicted,

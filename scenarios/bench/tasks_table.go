@@ -26,6 +26,9 @@ type TasksRow struct {
 	Surviving  Proportion `json:"surviving"`         // of the wrong results that were returned, those that stand
 	Formula    *float64   `json:"formula,omitempty"` // for Standing: a prediction for a quorum, a guide for adaptive and validator, and otherwise a bound
 	Redundancy float64    `json:"redundancy"`
+	Bytes      float64    `json:"bytes_per_task"` // like the next two, the mean over the runs
+	WorkerTime float64    `json:"worker_s_per_task"`
+	Settling   float64    `json:"settle_p50_s"`
 	Runs       []TasksRun `json:"runs"`
 }
 
@@ -60,9 +63,14 @@ func newTasksRow(c TasksCase, runs []TasksRun, formula float64) TasksRow {
 		sum.Standing += r.Standing
 		sum.Upheld += r.Upheld
 		sum.Redundancy += r.Redundancy
+		sum.Bytes += r.Bytes
+		sum.WorkerTime += r.WorkerTime
+		sum.Settling += r.Settling
 	}
+	n := float64(len(runs))
 	row := TasksRow{
-		TasksCase: c, Runs: runs, Redundancy: sum.Redundancy / float64(len(runs)),
+		TasksCase: c, Runs: runs, Redundancy: sum.Redundancy / n,
+		Bytes: sum.Bytes / n, WorkerTime: sum.WorkerTime / n, Settling: sum.Settling / n,
 		Accepted: newProportion(sum.Accepted, sum.Settled), Standing: newProportion(sum.Standing, sum.Settled),
 		Surviving: newProportion(sum.Upheld, sum.Returned),
 	}
@@ -103,7 +111,7 @@ func (t TasksTable) String() string {
 			fmt.Fprintf(&b, "%-10s is above its bound\n", "")
 		}
 		if i == len(t.Rows)-1 || r.Cheat != t.Rows[i+1].Cheat {
-			b.WriteByte('\n')
+			b.WriteString(t.costText(r.Cheat) + "\n")
 		}
 	}
 	if audit := t.auditText(); audit != "" {
@@ -117,6 +125,18 @@ func (t TasksTable) String() string {
 		b.WriteString("~ marks a guide. " + guideNote + "\n")
 	}
 	b.WriteString(overheadText(t.Overhead))
+	return b.String()
+}
+
+// costText returns a table of what a task costs under each strategy, at one cheating rate.
+func (t TasksTable) costText(cheat float64) string {
+	var b strings.Builder
+	const line = "%-10s %5s %21s %21s %25s\n"
+	fmt.Fprintf(&b, "What a task costs%s:\n", strings.TrimSuffix(" in "+t.Rows[0].loadName(), " in "))
+	fmt.Fprintf(&b, line, "strategy", "Byz.", "bytes", "worker-seconds", "median time to settle")
+	for _, r := range where(t.Rows, func(r TasksRow) bool { return r.Cheat == cheat }) {
+		fmt.Fprintf(&b, line, r.Strategy, fmt.Sprintf("%.4g", 100*r.Byzantine), results.Amount(r.Bytes, "B"), significant(r.WorkerTime), results.Amount(r.Settling, "s"))
+	}
 	return b.String()
 }
 
@@ -164,6 +184,9 @@ func (t *TasksTable) measures() (out []results.Measure) {
 		}
 		if row.Audit > 0 {
 			size += fmt.Sprintf("/%.4g audit", row.Audit)
+		}
+		if load := row.loadName(); load != "" {
+			size += "/" + load
 		}
 		for _, r := range row.Runs {
 			name := fmt.Sprintf("%s/%.4g byzantine/%.4g cheat/%s/seed %d/", row.Strategy, row.Byzantine, row.Cheat, size, r.Seed)

@@ -29,6 +29,7 @@ func (c *Checker) addTaskMetrics(public, private taskCounts) {
 	c.Metric("results by honest workers", float64(public.results+private.results), "")
 	c.Metric("public tasks", float64(public.submitted), "")
 	c.Metric("public tasks settled", float64(public.settled), "")
+	c.private.reportCosts(public.settled, private.settled)
 }
 
 // countStart counts a private task that a worker starts for another host.

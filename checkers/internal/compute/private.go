@@ -146,11 +146,13 @@ func (v *privateTasks) observeLink(e *sim.Event, ended []*model.Conn) {
 		}
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
+		size := v.History.Conns.Frames.WireBytes(out)
 		if decode.IsTaskFrame(out.Bytes) {
+			v.timing.privateBytes += size
 			v.onFrame(e, out.Conn, out.Bytes)
 		}
 		v.noteSentAddresses(e, out.Bytes)
-		v.spendCredit(e, out.Conn, v.History.Conns.Frames.WireBytes(out))
+		v.spendCredit(e, out.Conn, size)
 	case sim.OnDrained:
 		v.spendCredit(e, e.Input.(*step.Drained).Conn, -step.SendCredit)
 	case sim.OnCommit:

@@ -47,6 +47,10 @@ type timing struct {
 	settled  []timedTask
 
 	requesters map[sim.HostID]bool // of public tasks
+
+	// What all tasks have cost, on honest and Byzantine hosts, including the attempts that led to nothing.
+	deviceTime   time.Duration
+	privateBytes int
 }
 
 type hostJob struct {
@@ -55,8 +59,8 @@ type hostJob struct {
 }
 
 type runningJob struct {
-	*execution
-	kernel string
+	*execution // nil if the job is of no attempt that the checker follows
+	kernel     string
 }
 
 // mark records the first time of an event.
@@ -75,7 +79,7 @@ func (v *privateTasks) timeEvent(e *sim.Event, h *taskHost) {
 		}
 		key := hostJob{e.Host, run.ID}
 		delete(t.running, key) // of an earlier boot
-		if x != nil {
+		if x != nil || decode.IsTaskID(run.ID) {
 			put(&t.running, key, runningJob{x, run.Kernel})
 		}
 	case sim.OnJobDone:
@@ -83,7 +87,10 @@ func (v *privateTasks) timeEvent(e *sim.Event, h *taskHost) {
 		key := hostJob{e.Host, done.ID}
 		j, known := t.running[key]
 		delete(t.running, key)
-		if !known || done.Err != "" || j.answered != 0 {
+		if known && j.kernel != step.Fetch && v.History.Truth.JobTime != nil {
+			t.deviceTime += v.History.Truth.JobTime(e.Host, j.kernel, done.Work)
+		}
+		if !known || j.execution == nil || done.Err != "" || j.answered != 0 {
 			return
 		}
 		j.jobs = append(j.jobs, deviceJob{j.kernel, done.Work})
@@ -231,7 +238,7 @@ func (v *privateTasks) reportLocalTimes(tasks []timedTask) {
 	slices.SortStableFunc(tasks, func(a, b timedTask) int { return cmp.Compare(a.submitted, b.submitted) })
 	busyUntil := map[sim.HostID]time.Duration{}
 	var local []delays.Sample
-	faster, borrowed := 0, 0
+	faster, borrowed, measured := 0, 0, 0
 	for _, t := range tasks {
 		if len(t.first.jobs) == 0 { // it read the graph, and needed no device
 			continue
@@ -240,6 +247,9 @@ func (v *privateTasks) reportLocalTimes(tasks []timedTask) {
 		if v.History.Truth.Host(device).Device == "" {
 			device = t.first.worker
 			borrowed++
+		}
+		if v.isMeasured(t.work.Host, &t.first) && v.isMeasured(t.first.worker, &t.first) {
+			measured++
 		}
 		took, _ := v.deviceTime(device, &t.first)
 		done := max(t.submitted, busyUntil[t.work.Host]) + took
@@ -252,4 +262,22 @@ func (v *privateTasks) reportLocalTimes(tasks []timedTask) {
 	v.Percentiles("time to compute locally", local, len(local))
 	v.Metric("tasks faster locally", float64(faster), "")
 	v.Metric("tasks without a local device", float64(borrowed), "")
+	v.Metric("tasks between measured devices", float64(measured), "")
+}
+
+// isMeasured reports whether a host's device has measured times for all that an execution computed.
+func (v *privateTasks) isMeasured(host sim.HostID, x *execution) bool {
+	return !slices.ContainsFunc(x.jobs, func(j deviceJob) bool {
+		return j.kernel != step.Fetch && !v.History.Truth.IsJobTimeMeasured(host, j.kernel)
+	})
+}
+
+// reportCosts divides what all tasks have cost among those that settled.
+func (v *privateTasks) reportCosts(public, private int) {
+	if public+private > 0 && v.History.Truth.JobTime != nil {
+		v.Metric("worker time per task", v.timing.deviceTime.Seconds()/float64(public+private), "s")
+	}
+	if private > 0 {
+		v.Metric("bytes per private task", float64(v.timing.privateBytes)/float64(private), "B")
+	}
 }

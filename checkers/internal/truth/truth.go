@@ -38,6 +38,8 @@ type Truth struct {
 
 	// JobTime returns how long a job takes on a host's compute device. It is nil if that is not known.
 	JobTime func(h sim.HostID, kernel string, work uint64) time.Duration
+	// IsJobTimeMeasured reports whether that time is from a measured profile, and no round number. It is set if JobTime is.
+	IsJobTimeMeasured func(h sim.HostID, kernel string) bool
 
 	// ClientLogs returns the logs of the clients of the workload history, once the run is over. It is nil if there are none.
 	ClientLogs func() []*clientlog.Log

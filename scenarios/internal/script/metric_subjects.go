@@ -141,11 +141,12 @@ func subjectsOfTasks() []subject {
 			absence: "no private task was submitted", evidence: of("compute", "private tasks"),
 			counts: of("compute", "private tasks *", "wrong results returned", "wrong results upheld", "workers convicted", "tasks revisited"),
 		},
-		{absence: "no private task settled", evidence: of("compute", "private tasks settled"), ratios: of("compute", "redundancy")},
+		{absence: "no private task settled", evidence: of("compute", "private tasks settled"), ratios: of("compute", "redundancy", "bytes per private task")},
+		{absence: "no task settled", evidence: of("compute", "tasks settled"), ratios: of("compute", "worker time per task")},
 		{absence: "no dispute was bisected", evidence: of("compute", "bisection rounds"), counts: of("compute", "bisection rounds", "referee share")},
 		{
 			absence: "no task that needs a device settled", evidence: of("compute", "time to compute locally count"),
-			counts: of("compute", "tasks faster locally", "tasks without a local device"),
+			counts: of("compute", "tasks faster locally", "tasks without a local device", "tasks between measured devices"),
 		},
 		{absence: "no agent ran", evidence: of("agents", "*"), counts: of("agents", "*")},
 	}

@@ -96,7 +96,7 @@ type Group struct {
 	All    bool     `yaml:"all,omitempty"`                   // each host replicates all of Spaces instead
 	Beside []string `yaml:"beside,omitempty"`                // each host also replicates these spaces
 	Role   string   `yaml:"role,omitempty"`                  // role in the host's spaces: guest, member, admin or owner; empty means none
-	Device string   `yaml:"device,omitempty"`                // compute speed, as a .yaml file from bench gpu --save-profile or one of desktop, laptop, phone, hidden (a background tab) and fused (a laptop that rounds differently); empty means none, so it runs no jobs
+	Device string   `yaml:"device,omitempty"`                // compute speed, as a .yaml file from bench gpu --save-profile or one of xeon (a measured CPU), desktop, laptop, phone, hidden (a background tab) and fused (a laptop that rounds differently); empty means none, so it runs no jobs
 	Index  bool     `yaml:"index,omitempty"`                 // each host keeps a full-text index
 	Site   string   `yaml:"site,omitempty"`                  // the region, or the site of the latency file, at which its hosts are; empty means a random one for each host
 	Beacon bool     `yaml:"beacon,omitempty"`                // each host is an independently owned server on which its spaces can be placed

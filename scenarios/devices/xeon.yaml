@@ -1,0 +1,88 @@
+# The built-in device xeon, from lgos-sim bench gpu --device cpu --save-profile. Stored plans name it, so its times must never change.
+lgos-sim-device: 1
+adapter: "Go on linux/amd64"
+machine: "Intel(R) Xeon(R) Processor @ 2.60GHz, 2 cores"
+commit: "e5d0b188"
+software: false
+inexact: false
+times:
+  - {kernel: matmul.f32, work: 1, time: 642ns, device: cpu}
+  - {kernel: matmul.f32, work: 8, time: 1.215us, device: cpu}
+  - {kernel: matmul.f32, work: 125, time: 1.244us, device: cpu}
+  - {kernel: matmul.f32, work: 4096, time: 1.946us, device: cpu}
+  - {kernel: matmul.f32, work: 91125, time: 8.936us, device: cpu}
+  - {kernel: matmul.f32, work: 2097152, time: 110.383us, device: cpu}
+  - {kernel: matmul.f32, work: 47437928, time: 1.641258ms, device: cpu}
+  - {kernel: matmul.f32, work: 1073741824, time: 25.775595ms, device: cpu}
+  - {kernel: prefixsum.u32, work: 1, time: 344ns, device: cpu}
+  - {kernel: prefixsum.u32, work: 8, time: 199ns, device: cpu}
+  - {kernel: prefixsum.u32, work: 64, time: 465ns, device: cpu}
+  - {kernel: prefixsum.u32, work: 512, time: 599ns, device: cpu}
+  - {kernel: prefixsum.u32, work: 4096, time: 4.377us, device: cpu}
+  - {kernel: prefixsum.u32, work: 32768, time: 29.978us, device: cpu}
+  - {kernel: prefixsum.u32, work: 262144, time: 253.65us, device: cpu}
+  - {kernel: prefixsum.u32, work: 1048576, time: 1.413056ms, device: cpu}
+  - {kernel: histogram.u32, work: 2951, time: 14.281us, device: cpu}
+  - {kernel: histogram.u32, work: 2478, time: 10.457us, device: cpu}
+  - {kernel: histogram.u32, work: 3727, time: 17.975us, device: cpu}
+  - {kernel: histogram.u32, work: 4452, time: 19.016us, device: cpu}
+  - {kernel: histogram.u32, work: 7669, time: 23.194us, device: cpu}
+  - {kernel: histogram.u32, work: 33630, time: 67.862us, device: cpu}
+  - {kernel: histogram.u32, work: 265106, time: 316.134us, device: cpu}
+  - {kernel: histogram.u32, work: 1051378, time: 1.153862ms, device: cpu}
+  - {kernel: pagerank.u32, work: 10, time: 2.965us, device: cpu}
+  - {kernel: pagerank.u32, work: 50, time: 2.309us, device: cpu}
+  - {kernel: pagerank.u32, work: 370, time: 4.074us, device: cpu}
+  - {kernel: pagerank.u32, work: 2980, time: 12.049us, device: cpu}
+  - {kernel: pagerank.u32, work: 23890, time: 77.104us, device: cpu}
+  - {kernel: pagerank.u32, work: 191140, time: 561.301us, device: cpu}
+  - {kernel: pagerank.u32, work: 1529170, time: 6.454167ms, device: cpu}
+  - {kernel: pagerank.u32, work: 6116690, time: 18.439056ms, device: cpu}
+  - {kernel: chat.classify, work: 6144, time: 1.168us, device: cpu}
+  - {kernel: chat.classify, work: 49152, time: 5.27us, device: cpu}
+  - {kernel: chat.classify, work: 393216, time: 46.858us, device: cpu}
+  - {kernel: chat.classify, work: 1572864, time: 138.266us, device: cpu}
+  - {kernel: cosine.topk, work: 3, time: 1.035us, device: cpu}
+  - {kernel: cosine.topk, work: 14, time: 1.116us, device: cpu}
+  - {kernel: cosine.topk, work: 115, time: 2.173us, device: cpu}
+  - {kernel: cosine.topk, work: 1008, time: 1.414us, device: cpu}
+  - {kernel: cosine.topk, work: 8145, time: 6.205us, device: cpu}
+  - {kernel: cosine.topk, work: 65408, time: 9.79us, device: cpu}
+  - {kernel: cosine.topk, work: 523814, time: 86.938us, device: cpu}
+  - {kernel: cosine.topk, work: 4193664, time: 452.381us, device: cpu}
+  - {kernel: matmul.i8, work: 1, time: 1.206us, device: cpu}
+  - {kernel: matmul.i8, work: 8, time: 1.078us, device: cpu}
+  - {kernel: matmul.i8, work: 125, time: 1.373us, device: cpu}
+  - {kernel: matmul.i8, work: 4096, time: 2.172us, device: cpu}
+  - {kernel: matmul.i8, work: 91125, time: 12.84us, device: cpu}
+  - {kernel: matmul.i8, work: 2097152, time: 116.058us, device: cpu}
+  - {kernel: matmul.i8, work: 47437928, time: 1.051611ms, device: cpu}
+  - {kernel: matmul.i8, work: 1073741824, time: 22.101245ms, device: cpu}
+  - {kernel: bfs.u32, work: 1, time: 682ns, device: cpu}
+  - {kernel: bfs.u32, work: 6, time: 837ns, device: cpu}
+  - {kernel: bfs.u32, work: 48, time: 1.035us, device: cpu}
+  - {kernel: bfs.u32, work: 384, time: 3.632us, device: cpu}
+  - {kernel: bfs.u32, work: 3072, time: 14.362us, device: cpu}
+  - {kernel: bfs.u32, work: 24576, time: 147.134us, device: cpu}
+  - {kernel: bfs.u32, work: 196608, time: 1.638915ms, device: cpu}
+  - {kernel: bfs.u32, work: 655360, time: 12.024655ms, device: cpu}
+  - {kernel: components.u32, work: 1, time: 351ns, device: cpu}
+  - {kernel: components.u32, work: 6, time: 652ns, device: cpu}
+  - {kernel: components.u32, work: 48, time: 905ns, device: cpu}
+  - {kernel: components.u32, work: 384, time: 2.384us, device: cpu}
+  - {kernel: components.u32, work: 3072, time: 9.238us, device: cpu}
+  - {kernel: components.u32, work: 24576, time: 245.773us, device: cpu}
+  - {kernel: components.u32, work: 196608, time: 2.342549ms, device: cpu}
+  - {kernel: components.u32, work: 655360, time: 6.711469ms, device: cpu}
+  - {kernel: pagerank.step, work: 1, time: 604ns, device: cpu}
+  - {kernel: pagerank.step, work: 3, time: 558ns, device: cpu}
+  - {kernel: pagerank.step, work: 31, time: 862ns, device: cpu}
+  - {kernel: pagerank.step, work: 255, time: 2.428us, device: cpu}
+  - {kernel: pagerank.step, work: 2047, time: 16.484us, device: cpu}
+  - {kernel: pagerank.step, work: 16383, time: 110.852us, device: cpu}
+  - {kernel: pagerank.step, work: 131071, time: 919.759us, device: cpu}
+  - {kernel: pagerank.step, work: 480597, time: 3.884108ms, device: cpu}
+  - {kernel: text.embed, work: 16800000, time: 12.018394ms, device: onnx}
+  - {kernel: text.embed, work: 566000000, time: 213.508439ms, device: onnx}
+  - {kernel: text.embed, work: 4712400000, time: 1.622520839s, device: onnx}
+  - {kernel: text.embed, work: 18052800000, time: 5.834099543s, device: onnx}

@@ -19,13 +19,13 @@ func (t GPUTable) sheet() sheet.Sheet {
 		s.Lead += " The libraries' times have none of these: their inputs are decoded beforehand."
 	}
 	rows := where(slices.Concat(t.Rows, t.Peers), func(r GPURow) bool { return !r.single() && r.Median > 0 })
-	for _, ofDevice := range groupBy(rows, func(r GPURow) string { return r.Device }) {
+	for _, ofDevice := range groupBy(rows, GPURow.hardware) {
 		r := ofDevice[0]
 		s.Facts = append(s.Facts, sheet.Fact{Name: r.Device, Value: t.describeDevice(r)})
 		if r.Software {
 			s.Warnings = append(s.Warnings, "The device "+r.Device+" is a software renderer. It runs on the CPU, so its times say nothing about a real GPU.")
 		}
-		if slices.ContainsFunc(where(t.Rows, func(x GPURow) bool { return x.Device == r.Device }), GPURow.differs) {
+		if slices.ContainsFunc(where(t.Rows, func(x GPURow) bool { return x.hardware() == r.Device }), GPURow.differs) {
 			s.Warnings = append(s.Warnings, "The output of "+r.Device+" differs from the reference.")
 		}
 	}

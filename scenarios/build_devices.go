@@ -35,7 +35,22 @@ func (b *builder) devices(r *runner.Runner) map[string]sim.Device {
 		}
 		all[m.file] = d
 	}
+	for _, g := range b.scenario.Groups {
+		if g.Rounding != "" {
+			d := all[g.Device]
+			d.Runner = runner.Rounded{Doer: d.Runner, Rounding: g.Rounding}
+			all[deviceOf(&g)] = d
+		}
+	}
 	return all
+}
+
+// deviceOf returns the simulator's name for a group's device, under which it caches that device's results.
+func deviceOf(g *Group) string {
+	if g.Rounding == "" {
+		return g.Device
+	}
+	return g.Device + " with " + g.Rounding
 }
 
 // unmeasuredDevice gives the times of the jobs that a profile's file lacks.

@@ -97,7 +97,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			b.layout.configureReplication(&c, m, life == 1 || b.repeatsFirstStart(m))
 			return c
 		}
-		seat := sim.Seat{Device: m.group.Device, New: func(life uint32) sim.Process { return path.at(life).start(configAt(life)) }}
+		seat := sim.Seat{Device: deviceOf(m.group), New: func(life uint32) sim.Process { return path.at(life).start(configAt(life)) }}
 		if b.bundled(m) != nil {
 			seat.New = b.launchers(m, configAt)
 		}

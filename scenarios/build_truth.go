@@ -24,6 +24,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 		b.addReleaseTruth(&h, m)
 		b.addLauncherTruth(&h, m)
 		h.Device = deviceprofile.Name(m.group.Device)
+		h.Rounding = m.group.Rounding
 		h.Absent = m.absent
 		h.Leaf = m.group.Leaf
 		for _, k := range m.spaces {

@@ -21,7 +21,7 @@ func (w *storyWriter) simplify() {
 	w.editGroups(func(g *scenarios.Group) { g.Up, g.Down = 0, 0 })
 	w.edit(func(s *scenarios.Scenario) { s.Network = scenarios.Network{Kind: "fixed", Latency: plainLatency} })
 	w.editGroups(func(g *scenarios.Group) { g.Site = "" })
-	w.editGroups(func(g *scenarios.Group) { g.Device, g.Index = "", false })
+	w.editGroups(func(g *scenarios.Group) { g.Device, g.Rounding, g.Index = "", "", false })
 	w.editGroups(func(g *scenarios.Group) { g.Kernel, g.Then, g.Build, g.Later = 0, 0, "", nil })
 	w.edit(func(s *scenarios.Scenario) { s.Node.Kernel = 0 })
 	w.edit(func(s *scenarios.Scenario) { s.Charters = nil })

@@ -75,7 +75,7 @@ func (c *Checker) checkAcceptance(s *model.Space, authz *model.AuthzResult, o *m
 		c.checkCommittedInTime(o, t, a.Results)
 	}
 	ref := c.reference(ta.Kernel, ta.Input)
-	if ref.err == nil && bytes.Equal(ref.out, a.Output) {
+	if ref.err == nil && (bytes.Equal(ref.out, a.Output) || c.isRoundedOutput(&ta, a.Output)) {
 		p.correctResult.Check()
 		return t.ID, true
 	}

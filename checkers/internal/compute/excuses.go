@@ -7,7 +7,7 @@ type excuses struct {
 	hostDown, diskFault, paused, clockFault, outsideCore, slowLink, cancellation *report.Excuse
 	signedOut, noKey, rights, invalidated, revocation, unwilling, otherSpace     *report.Excuse
 	oldRelease, busy, atLimit, failedJob, erased                                 *report.Excuse
-	noOutput, unstableKernel, repeatedInput                                      *report.Excuse
+	noOutput, unstableKernel, rounding, repeatedInput                            *report.Excuse
 	fewWorkers, noReferee, noTime, failedAttempts                                *report.Excuse
 	byzantineVouchers, byzantineValidator                                        *report.Excuse
 }
@@ -38,6 +38,7 @@ func declareExcuses(t *report.Table) excuses {
 
 		noOutput:       t.Excuse("no-output", "the task has no valid output"),
 		unstableKernel: t.Excuse("unstable-kernel", "honest devices may differ on the compute kernel"),
+		rounding:       t.Excuse("rounding", "the scenario's devices round a matrix product further apart than the comparator allows"),
 		repeatedInput:  t.Excuse("repeated-input", "several tasks have the same input"),
 
 		fewWorkers:     t.Excuse("few-workers", "too few honest, willing workers were certainly available"),

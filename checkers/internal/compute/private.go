@@ -37,6 +37,8 @@ type privateTasks struct {
 	sealedSends []sealedSend
 	repeated    map[decode.Key]bool // inputs of more than one task
 	rates       rateTests
+	roundings   []string // see roundingsOf
+	rounded     map[roundedJob][]byte
 	modelFiles  []modelFile
 	signatures  container.Sampler // of honest hosts' claims and passes
 	catalog     *apps.Catalog     // for the views that graph jobs name; may be nil
@@ -115,6 +117,7 @@ func newPrivateTasks(c *Checker) *privateTasks {
 		Checker: c, p: c.props.private, hosts: make([]taskHost, len(c.History.Truth.Hosts)+1),
 		tasks: map[decode.Key]*task{}, inputs: map[decode.Key][]byte{}, outputs: map[jobID]reference{},
 		workers: map[decode.Key]*roster{}, firstBlamed: map[verdictKey]time.Duration{}, repeated: map[decode.Key]bool{},
+		roundings: roundingsOf(c.History.Truth.Hosts),
 	}
 }
 
@@ -350,6 +353,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	v.Metric("wrong results upheld", float64(upheld), "")
 	v.Metric("redundancy", v.executions/float64(max(settled, 1)), "")
 	v.Metric("workers convicted", float64(len(convicted)), "")
+	v.addRoundingMetrics()
 	v.Metric("tasks revisited", float64(revisited), "")
 	v.Metric("bisection rounds", float64(v.mostRounds), "")
 	v.Metric("referee share", 100*v.refereeShare, "%")

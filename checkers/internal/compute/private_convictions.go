@@ -222,7 +222,8 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 			p.Check()
 		default:
 			worker := v.hostOf(c.identity)
-			p.FailUnless(v.excuse.byzantineValidator.If(v.hasByzantineValidator(s)), report.At(c.at, c.host, worker).Event(c.event).Space(c.space),
+			excuse := cmp.Or(v.excuse.byzantineValidator.If(v.hasByzantineValidator(s)), v.excuse.rounding.If(v.mayBeConvictedForRounding(c)))
+			p.FailUnless(excuse, report.At(c.at, c.host, worker).Event(c.event).Space(c.space),
 				"host %d convicted honest identity %s of host %d", c.host, decode.ShortID(c.identity), worker)
 		}
 		switch p := v.p.evidencePublished; {

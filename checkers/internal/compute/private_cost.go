@@ -26,7 +26,7 @@ type transferKey struct {
 	hash decode.Key
 }
 
-// undisturbed reports whether nobody cheated or failed in a round: its hosts were honest and agreed, none declined, each
+// undisturbed reports whether nobody cheated or failed in a round: its hosts were honest and agreed, none was convicted or declined, each
 // confirmed its job in time, and no lease can have expired.
 func (v *privateTasks) undisturbed(s *settlement) bool {
 	attempts := s.attempts[s.round.first:]
@@ -43,8 +43,13 @@ func (v *privateTasks) undisturbed(s *settlement) bool {
 				return true
 			}
 		}
-		return v.mayHaveFailed(a, s.at) || a.peer != 0 && v.History.Truth.Disturbed(a.at, s.at)
+		return v.mayHaveFailed(a, s.at) || v.isConvicted(a) || a.peer != 0 && v.History.Truth.Disturbed(a.at, s.at)
 	})
+}
+
+// isConvicted reports whether a requester has convicted an attempt's worker. Even an honest one may be, for its rounding.
+func (v *privateTasks) isConvicted(a *attempt) bool {
+	return a.peer != 0 && v.hosts[a.task.host].convicted[spaceIdentity{a.task.space.ID, v.workerOf(a)}] != nil
 }
 
 // mayHaveFailed reports whether a requester may have given up an attempt by a time, because of what its worker did or is.
@@ -64,9 +69,8 @@ func (v *privateTasks) countSound(s *settlement) (sound int) {
 	t, output := s.task, sha256.Sum256(s.output)
 	for _, a := range s.attempts[s.round.first:] {
 		dissents := len(a.results) > 0 && a.role != step.TaskProbed && !bytes.Equal(a.results[0].Output, output[:])
-		isConvicted := v.hosts[t.host].convicted[spaceIdentity{t.space.ID, v.workerOf(a)}] != nil
 		hadBadPath := a.peer != 0 && v.History.Truth.UndisturbedSince(t.host, a.peer, a.at, s.at) != a.at
-		if !dissents && !isConvicted && !hadBadPath && !v.mayHaveFailed(a, s.at) {
+		if !dissents && !v.isConvicted(a) && !hadBadPath && !v.mayHaveFailed(a, s.at) {
 			sound++
 		}
 	}

@@ -40,7 +40,7 @@ func declarePrivateProperties(t *report.Table, x excuses) privateProperties {
 		cheaterConvicted: t.Safety("task-cheater-convicted",
 			"A worker whose result a referee or a known answer contradicts is convicted.", x.hostDown, x.unstableKernel, x.byzantineValidator),
 		noFalseConviction: t.Safety("task-no-false-conviction",
-			"No honest node convicts an honest worker, whatever its rounding and whoever accuses it.", x.byzantineValidator),
+			"No honest node convicts an honest worker, whoever accuses it, if its rounding is within the comparator.", x.byzantineValidator, x.rounding),
 		evidencePublished: t.Safety("task-evidence-published",
 			"A conviction is backed by an operation that holds the worker's and the referee's differing, validly signed claims.",
 			x.hostDown, x.diskFault, x.rights),

@@ -141,7 +141,7 @@ func (v *privateTasks) checkSettlement(s *settlement) {
 		p.Skip(skipNoReference)
 		return
 	}
-	hasRightNumbers := want.err == nil && t.comparator().doubled().same(want.out, s.output)
+	hasRightNumbers := v.anyRightOutput(t, s.job, func(right []byte) bool { return t.comparator().doubled().same(right, s.output) })
 	falseIndex := v.falseIndex(t, s.job, s.output)
 	if hasRightNumbers && falseIndex == "" {
 		p.Check()
@@ -287,7 +287,7 @@ func (v *privateTasks) checkResults(t *task, end sim.End) (wrong int) {
 		if errors.Is(want.err, errNoReference) {
 			continue
 		}
-		isWrong := want.err != nil || t.comparator().doubled().differs(r, want.out)
+		isWrong := !v.anyRightOutput(t, a.job, func(right []byte) bool { return !t.comparator().doubled().differs(r, right) })
 		hasFalseIndex := r.hasData && v.falseIndex(t, a.job, r.data) != ""
 		if (isWrong || hasFalseIndex) && a.role == step.TaskAssigned {
 			wrong++

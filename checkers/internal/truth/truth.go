@@ -120,6 +120,7 @@ type Host struct {
 	Leaf     bool   // it is configured to stay out of the mesh
 	Service  bool   // from release 4 on it signs in as Identity at boot, and runs the applications' services
 	Device   string // the profile of its compute device; empty if it has none
+	Rounding string // that device's, of gpu.Roundings; empty if it rounds a matrix product like the reference
 
 	// Releases lists every release that the host may run, and Booted returns that of one boot. If they are nil, Protocol,
 	// Schema and Then describe the releases.

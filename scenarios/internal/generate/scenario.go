@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
@@ -54,6 +55,9 @@ func (x *draft) scenario() spec.Scenario {
 		x.expandParts(reflect.ValueOf(w).Elem())
 		s.Work = append(s.Work, spec.Work{Spec: w})
 	}
+	if x.Version >= 7 && slices.ContainsFunc(s.Work, hasTasks) && x.OneIn("rounded products", 6) {
+		s.Groups[1].Rounding = needs.Pick(x, "rounding of products", gpu.Roundings()...)
+	}
 	for _, g := range s.Groups {
 		s.Nodes += g.Count
 	}
@@ -69,6 +73,8 @@ func (x *draft) scenario() spec.Scenario {
 	}
 	return s
 }
+
+func hasTasks(w spec.Work) bool { return w.Kind() == "tasks" || w.Kind() == "compute" }
 
 // RelaxDurability requires no share of durable writes of a generated scenario that has faults or Byzantine nodes.
 func RelaxDurability(s *spec.Scenario) {

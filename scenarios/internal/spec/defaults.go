@@ -99,7 +99,9 @@ func Roles() []string { return []string{"guest", "member", "admin", "owner"} }
 func NetworkKinds() []string { return []string{"regions", "fixed", "lognormal", "matrix"} }
 
 // Devices returns the built-in values of Group.Device.
-func Devices() []string { return []string{"desktop", "laptop", "phone", "hidden", "fused", MeasuredCPU} }
+func Devices() []string {
+	return []string{"desktop", "laptop", "phone", "hidden", "fused", MeasuredCPU}
+}
 
 // MeasuredCPU is the one built-in device whose times were measured.
 const MeasuredCPU = "xeon"

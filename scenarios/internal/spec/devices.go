@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 )
 
@@ -18,6 +19,18 @@ func checkDevice(path, device string) error {
 		return fmt.Errorf("%w; a profile's file ends in .yaml", NotOneOf(path, device, Devices()))
 	case len(deviceprofile.Name(device)) > deviceprofile.MaxName:
 		return fmt.Errorf("%s: the file's name has over %d bytes", path, deviceprofile.MaxName)
+	}
+	return nil
+}
+
+func checkRounding(path string, g *Group) error {
+	switch {
+	case g.Rounding == "":
+		return nil
+	case !slices.Contains(gpu.Roundings(), g.Rounding):
+		return NotOneOf(path, g.Rounding, gpu.Roundings())
+	case g.Device == "":
+		return fmt.Errorf("%s: the group has no device that could round: give it one, as in device: laptop", path)
 	}
 	return nil
 }

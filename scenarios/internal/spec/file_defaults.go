@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/input/latencyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
@@ -180,6 +181,7 @@ func normalize(s *Scenario) {
 	for i := range s.Groups {
 		choose(&s.Groups[i].Role, Roles())
 		choose(&s.Groups[i].Device, Devices())
+		choose(&s.Groups[i].Rounding, gpu.Roundings())
 	}
 	for i := range s.Charters {
 		choose(&s.Charters[i].Resolver, Resolvers())

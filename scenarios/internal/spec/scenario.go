@@ -85,23 +85,24 @@ type Scenario struct {
 // Group describes a set of hosts that are configured alike. Group sizes add up to the run's number of nodes: the one group
 // with neither a count nor a share gets the remainder.
 type Group struct {
-	Name   string   `yaml:"name"`                            // the name by which workloads and faults refer to it; required
-	Count  int      `yaml:"count,omitempty"`                 // number of hosts
-	Share  float64  `yaml:"share,omitempty"`                 // fraction of the run's nodes
-	Kernel uint8    `yaml:"kernel,omitempty" unit:"release"` // node release, 1 to 6; 0 means node.kernel
-	Then   uint8    `yaml:"then,omitempty" unit:"release"`   // node release after a restart, on the same disk; 0 means unchanged
-	Build  string   `yaml:"build,omitempty"`                 // instead of Kernel: real code to run, as a release such as v0.1 or newest-release, a git revision, a source folder or a .wasm file
-	Later  []string `yaml:"later,omitempty"`                 // instead of Then: the build or release number of each later boot; the last one stays
-	Spaces []string `yaml:"spaces,omitempty"`                // each host replicates one of these spaces, round-robin; empty means the scenario's
-	All    bool     `yaml:"all,omitempty"`                   // each host replicates all of Spaces instead
-	Beside []string `yaml:"beside,omitempty"`                // each host also replicates these spaces
-	Role   string   `yaml:"role,omitempty"`                  // role in the host's spaces: guest, member, admin or owner; empty means none
-	Device string   `yaml:"device,omitempty"`                // compute speed, as a .yaml file from bench gpu --save-profile or one of xeon (a measured CPU), desktop, laptop, phone, hidden (a background tab) and fused (a laptop that rounds differently); empty means none, so it runs no jobs
-	Index  bool     `yaml:"index,omitempty"`                 // each host keeps a full-text index
-	Site   string   `yaml:"site,omitempty"`                  // the region, or the site of the latency file, at which its hosts are; empty means a random one for each host
-	Beacon bool     `yaml:"beacon,omitempty"`                // each host is an independently owned server on which its spaces can be placed
-	Keeper bool     `yaml:"keeper,omitempty"`                // with Beacon: it stores only the priority subgraphs, and counts in no quorum
-	Liar   *Liar    `yaml:"liar,omitempty"`                  // Byzantine strategy; nil means honest
+	Name     string   `yaml:"name"`                            // the name by which workloads and faults refer to it; required
+	Count    int      `yaml:"count,omitempty"`                 // number of hosts
+	Share    float64  `yaml:"share,omitempty"`                 // fraction of the run's nodes
+	Kernel   uint8    `yaml:"kernel,omitempty" unit:"release"` // node release, 1 to 6; 0 means node.kernel
+	Then     uint8    `yaml:"then,omitempty" unit:"release"`   // node release after a restart, on the same disk; 0 means unchanged
+	Build    string   `yaml:"build,omitempty"`                 // instead of Kernel: real code to run, as a release such as v0.1 or newest-release, a git revision, a source folder or a .wasm file
+	Later    []string `yaml:"later,omitempty"`                 // instead of Then: the build or release number of each later boot; the last one stays
+	Spaces   []string `yaml:"spaces,omitempty"`                // each host replicates one of these spaces, round-robin; empty means the scenario's
+	All      bool     `yaml:"all,omitempty"`                   // each host replicates all of Spaces instead
+	Beside   []string `yaml:"beside,omitempty"`                // each host also replicates these spaces
+	Role     string   `yaml:"role,omitempty"`                  // role in the host's spaces: guest, member, admin or owner; empty means none
+	Device   string   `yaml:"device,omitempty"`                // compute speed, as a .yaml file from bench gpu --save-profile or one of xeon (a measured CPU), desktop, laptop, phone, hidden (a background tab) and fused (a laptop that rounds differently); empty means none, so it runs no jobs
+	Rounding string   `yaml:"rounding,omitempty"`              // how its device rounds matmul.f32: fma (it fuses multiply-adds) or split (it sums in four lanes); empty means like the reference
+	Index    bool     `yaml:"index,omitempty"`                 // each host keeps a full-text index
+	Site     string   `yaml:"site,omitempty"`                  // the region, or the site of the latency file, at which its hosts are; empty means a random one for each host
+	Beacon   bool     `yaml:"beacon,omitempty"`                // each host is an independently owned server on which its spaces can be placed
+	Keeper   bool     `yaml:"keeper,omitempty"`                // with Beacon: it stores only the priority subgraphs, and counts in no quorum
+	Liar     *Liar    `yaml:"liar,omitempty"`                  // Byzantine strategy; nil means honest
 
 	Up   BitRate `yaml:"up,omitempty"`   // rate of each host's uplink, as in 2 Mbit/s; 0 means that of its site or the network
 	Down BitRate `yaml:"down,omitempty"` // rate of each host's downlink; 0 means that of its site or the network

@@ -94,7 +94,7 @@ func (s *Scenario) checkGroups() error {
 		if g.Role != "" && !slices.Contains(Roles(), g.Role) {
 			errs = append(errs, NotOneOf(at+".role", g.Role, Roles()))
 		}
-		errs = append(errs, checkDevice(at+".device", g.Device))
+		errs = append(errs, checkDevice(at+".device", g.Device), checkRounding(at+".rounding", &g))
 		errs = append(errs, s.checkSpaceNames(at+".beside", g.Beside), s.checkSpaceNames(at+".spaces", g.Spaces))
 		if g.Count == 0 && g.Share == 0 && !IsEmpty(g) {
 			unsized++

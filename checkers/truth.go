@@ -38,6 +38,7 @@ type Gap = truth.Gap
 // The gaps that limit what a scenario can ask of a released build.
 const (
 	NoDenialCodes   = truth.NoDenialCodes
+	NoFreivalds     = truth.NoFreivalds
 	SignInPanics    = truth.SignInPanics
 	FloodsSlowLinks = truth.FloodsSlowLinks
 	NoReadOnlyViews = truth.NoReadOnlyViews

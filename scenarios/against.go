@@ -249,6 +249,9 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 		}
 	}
 	for _, s := range scripts {
+		if workload.AsksForFreivalds(s) && r.Has(checkers.NoFreivalds) {
+			lacks(s.Host, "Freivalds' test")
+		}
 		if s.Kind != script.StepKind {
 			continue
 		}
@@ -259,6 +262,8 @@ func (b *builder) needsNewer(scripts []sim.Script) map[sim.HostID]string {
 			lacks(s.Host, feature)
 		case r.Schema < op.SealedComputeSchema && script.RunsTasks(step.Step) && b.inSealedSpace(s.Host):
 			lacks(s.Host, "tasks in sealed spaces")
+		case script.AsksForFreivalds(step.Step) && r.Has(checkers.NoFreivalds):
+			lacks(s.Host, "Freivalds' test")
 		case script.ExpectsCode(step.Step) && r.Has(checkers.NoDenialCodes):
 			lacks(s.Host, "the denial codes that steps expect")
 		}

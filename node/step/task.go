@@ -1,5 +1,7 @@
 package step
 
+import "time"
+
 // KernelInfo is what a node release knows about one sort of job, apart from its code.
 type KernelInfo struct {
 	Kind      string  // a Kind… constant, which users' limits refer to
@@ -32,6 +34,9 @@ const (
 	CompareTopK      = "top-k"     // lists of (u32 index, f32 score), which may differ only among near ties for the last place
 )
 
+// CostMultiplyAdd is the virtual CPU cost of one multiply-add of Freivalds' test (BenchmarkFreivalds in node/internal/tasks).
+const CostMultiplyAdd = time.Nanosecond
+
 // Texts of NoteTask. Op is the task's id unless stated otherwise. An attempt is one job given to one host; its number
 // is the id in the task frames. Peer 0 means the node itself.
 const (
@@ -41,8 +46,9 @@ const (
 	TaskReferred  = "referred"  // the task, or one step of it, was given to the referee Peer. N: the attempt
 	TaskProbed    = "probed"    // the worker Peer, which has the task, was also given a job with a known answer. N: the attempt
 	TaskRound     = "round"     // round N of a bisection began, counted from 1
+	TaskTested    = "tested"    // a result was checked by Freivalds' test. N: the multiply-adds that took
 	TaskSupported = "supported" // the result of the next TaskSettled rests on the worker Peer. Data: its identity
-	TaskSettled   = "settled"   // Data: the output. N: 0 unchecked, 1 checked by other workers, 2 by a referee
+	TaskSettled   = "settled"   // Data: the output. N: 0 unchecked, 1 checked by other workers, 2 by a referee, 3 by Freivalds' test
 	TaskReopened  = "reopened"  // the result no longer stands, because it rests on a convicted worker
 	TaskRepinned  = "repinned"  // a graph job starts again at the current heads, because text has been erased
 	TaskFailed    = "failed"    // the task ended without a result. Data: the DenialCode

@@ -87,7 +87,7 @@
   folder: compute
   scenarios: [lending, few-lenders, slow-lenders, lent-twice, late-home, lenders-leave, lenders-return, dismissed, lying-workers,
     second-round, cartel, devices, meddlers, colluding-workers, copied-results, commit-reveal, commit-reveal-crashes, graph-tasks,
-    graph-analyses, critical-path-first, embeddings, rare-cheats, cheating-clique, spot-checks, validators, bisection, false-evidence,
+    graph-analyses, critical-path-first, embeddings, rare-cheats, cheating-clique, spot-checks, validators, bisection, freivalds, false-evidence,
     freeloaders, lost-gpus, poisoned-models, task-crashes, large-inputs, worker-limits, mixed-tasks, cancelled-tasks, absent-workers,
     passing-failures, forgotten-tasks, hostile-numbers, tamperers]
   portable: [lending, few-lenders, slow-lenders, lent-twice, late-home, lenders-leave, lenders-return, dismissed, lying-workers,

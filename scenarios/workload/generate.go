@@ -400,6 +400,8 @@ func (*Edits) Weight() int { return 2 }
 func (t *Tasks) generateJobs(r *needs.Run) {
 	choice := r.Int("jobs", 0, 7)
 	switch {
+	case wantsTestedProducts(r):
+		t.generateTestedProducts(r)
 	case wantsInexactJobs(r):
 		t.generateInexactJobs(r)
 	case r.Has(needs.Inference):

@@ -24,9 +24,9 @@ type Tasks struct {
 	Burst      int      `yaml:"burst,omitempty"`      // tasks that a requester submits within a few milliseconds; 0 means 1
 	Size       int      `yaml:"size,omitempty"`       // size of an input, in the compute kernel's own unit; 0 means 16
 	Shape      string   `yaml:"shape,omitempty"`      // instead of size, the sides of every task, as in 32x768x3072: m, k and n of a matrix product, or n, dim and k of cosine.topk
-	Kernels    []string `yaml:"kernels,omitempty"`    // jobs, or analyses such as analyze_ranks, of which each task takes one at random; empty means all built-in compute kernels that can run the steps, or matmul.f32 if there is a shape
+	Kernels    []string `yaml:"kernels,omitempty"`    // jobs, or analyses such as analyze_ranks, of which each task takes one at random; empty means all built-in compute kernels that can run the steps, or matmul.i8 under freivalds, or else matmul.f32 if there is a shape
 
-	Verify     []string      `yaml:"verify,omitempty"`     // strategies, of which each task takes one at random: quorum, adaptive, spot-check, validator or bisection; empty means quorum
+	Verify     []string      `yaml:"verify,omitempty"`     // strategies, of which each task takes one at random: quorum, adaptive, spot-check, validator, bisection, or freivalds for matmul.i8; empty means quorum
 	Quorum     int           `yaml:"quorum,omitempty"`     // agreeing results that the quorum strategy needs; 0 means 2
 	Audit      *float64      `yaml:"audit,omitempty"`      // fraction of results that adaptive (at least), spot-check and validator check; absent means 0.2, or 1 for validator
 	Referee    string        `yaml:"referee,omitempty"`    // who settles a disagreement under adaptive: auto (a validator or the requester) or none; empty means auto

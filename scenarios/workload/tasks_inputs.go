@@ -3,6 +3,7 @@ package workload
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -101,6 +102,9 @@ func parseTaskSource(a args) (taskSource, error) {
 func (t *Tasks) kernels() []string {
 	if len(t.Kernels) > 0 {
 		return t.Kernels
+	}
+	if slices.Contains(t.Verify, freivalds) {
+		return []string{gpu.MatMulInt8}
 	}
 	if t.Shape != "" {
 		return []string{gpu.MatMul}

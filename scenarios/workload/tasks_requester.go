@@ -2,6 +2,7 @@ package workload
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"math"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -24,7 +26,7 @@ const (
 // checkRequest checks the fields that go into run_task.
 func (t *Tasks) checkRequest() error {
 	errs := []error{
-		checkNames("verify", t.Verify, "quorum", "adaptive", "spot-check", "validator", "bisection"),
+		checkNames("verify", t.Verify, "quorum", "adaptive", "spot-check", "validator", "bisection", freivalds),
 		checkNames("referee", strings.Fields(t.Referee), "auto", "none"),
 		checkNames("compare", strings.Fields(t.Compare), step.CompareExact, step.CompareTolerance, step.CompareTopK),
 		checkRange("quorum", t.Quorum, 16), checkRange("steps", t.Steps, 4096), checkFraction("cancel", t.Cancel),
@@ -52,7 +54,29 @@ func (t *Tasks) checkRequest() error {
 			errs = append(errs, fmt.Errorf("steps: the output of %q is not an input: leave out steps or kernels", name))
 		}
 	}
-	return cmp.Or(errs...)
+	return cmp.Or(cmp.Or(errs...), t.checkFreivalds())
+}
+
+// freivalds is the strategy that tests a product of integers.
+const freivalds = "freivalds"
+
+func (t *Tasks) checkFreivalds() error {
+	switch other := slices.IndexFunc(t.Kernels, func(name string) bool { return name != gpu.MatMulInt8 }); {
+	case !slices.Contains(t.Verify, freivalds):
+	case other >= 0:
+		return fmt.Errorf("verify: freivalds checks only %s: remove %s from kernels, or give it a workload of its own", gpu.MatMulInt8, t.Kernels[other])
+	case t.Steps > 1:
+		return errors.New("steps: freivalds checks a product, which has one step: leave out steps")
+	case t.Tolerance != 0 || t.Compare != "" && t.Compare != step.CompareExact:
+		return errors.New("compare: freivalds is exact: leave out compare and tolerance")
+	}
+	return nil
+}
+
+// AsksForFreivalds reports whether a script's client runs tasks under that strategy.
+func AsksForFreivalds(s sim.Script) bool {
+	isFreivalds := func(a sim.Arg) bool { return a.Name == "verify" && slices.Contains(strings.Fields(a.Value), freivalds) }
+	return s.Kind == (*Tasks)(nil).Kind() && slices.ContainsFunc(s.Args, isFreivalds)
 }
 
 // requestArgs returns the fields of run_task that are set, in the request's units.
@@ -182,7 +206,7 @@ func (c *requesterClient) submit(h *sim.Hands, at time.Duration) {
 	if verify != "adaptive" {
 		delete(fields, "referee")
 	}
-	if verify == "quorum" || verify == "bisection" {
+	if verify == "quorum" || verify == "bisection" || verify == freivalds {
 		delete(fields, "audit")
 	}
 	if len(c.priorities) > 0 {

@@ -28,7 +28,7 @@ type Cheater struct {
 	After  int     `yaml:"after,omitempty"`  // jobs that it first does honestly in each boot, to earn trust
 	Error  float64 `yaml:"error,omitempty"`  // size of its error in an output compared with a tolerance, as a multiple of that tolerance, above 1; 0 means a gross error
 
-	Numbers   string  `yaml:"numbers,omitempty"`   // what it puts into numeric outputs instead: nan, infinity, negative-zero, denormal, shape (wrong length or order), inside or outside (the tolerance, barely), or all of these at random; or index (another one for the last place of a top-k, with the right score)
+	Numbers   string  `yaml:"numbers,omitempty"`   // what it puts into numeric outputs instead: nan, infinity, negative-zero, denormal, shape (wrong length or order), inside or outside (the tolerance, barely), or all of these at random; index (another one for the last place of a top-k, with the right score); element (one flipped bit); or operand (the product with another right factor)
 	Tolerance float64 `yaml:"tolerance,omitempty"` // the tolerance that numbers aims at; 0 means the compute kernel's own
 
 	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
@@ -46,8 +46,8 @@ func (s *Cheater) Check() error {
 	if s.Error != 0 && !(s.Error > 1 && s.Error <= 1e9) {
 		return fmt.Errorf("error: %v is not above 1 and at most 1e9", s.Error)
 	}
-	if !slices.Contains(append(hostileNumbers(), "", allNumbers, wrongIndex), s.Numbers) {
-		return fmt.Errorf("numbers: %q is not %s, index or all", s.Numbers, strings.Join(hostileNumbers(), ", "))
+	if !slices.Contains(append(hostileNumbers(), "", allNumbers, wrongIndex, wrongElement, wrongOperand), s.Numbers) {
+		return fmt.Errorf("numbers: %q is not %s, index, element, operand or all", s.Numbers, strings.Join(hostileNumbers(), ", "))
 	}
 	if s.Numbers != "" && s.Error != 0 {
 		return errors.New("error: leave out either it or numbers")
@@ -138,6 +138,10 @@ func (c *cheater) alter(l *wrapper, run cheatedRun, output []byte) []byte {
 		if isList && info.Compare == step.CompareTopK {
 			return replaceLastIndex(run.input, output, random())
 		}
+	case c.Numbers == wrongElement && isList:
+		return alterElement(output, random())
+	case c.Numbers == wrongOperand && isList:
+		return useWrongOperand(run, output, random())
 	case c.Numbers != "" && isList:
 		r := random()
 		how := c.Numbers

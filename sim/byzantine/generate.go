@@ -327,6 +327,13 @@ func (s *Cheater) Generate(r *needs.Run) {
 	s.Clique = r.OneIn("clique", 3)
 	if s.Clique {
 		r.Attackers.Count = 2
+	}
+	if r.Version >= 7 && r.OneIn("wrong products", 4) {
+		s.Numbers = needs.Pick(r, "numbers", wrongElement, wrongOperand)
+		r.Require(needs.TestedProducts)
+		return
+	}
+	if s.Clique {
 		r.Require(needs.LargeQuorum)
 	}
 	if r.Version >= 4 && r.OneIn("hostile numbers", 2) {

@@ -36,6 +36,7 @@ type privateTasks struct {
 	channels    map[channelID]*channel
 	sealedSends []sealedSend
 	repeated    map[decode.Key]bool // inputs of more than one task
+	tested      map[testedJob]bool
 	rates       rateTests
 	roundings   []string // see roundingsOf
 	rounded     map[roundedJob][]byte
@@ -53,6 +54,7 @@ type privateTasks struct {
 	totals       taskCounts
 	timing       timing
 	executions   float64 // in whole tasks
+	ownWork      float64 // of requesters, as referees and in tests; in whole tasks
 	mostRounds   int
 	refereeShare float64
 }
@@ -352,6 +354,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	v.Metric("wrong results returned", float64(returned), "")
 	v.Metric("wrong results upheld", float64(upheld), "")
 	v.Metric("redundancy", v.executions/float64(max(settled, 1)), "")
+	v.Metric("requester share", 100*v.ownWork/float64(max(settled, 1)), "%")
 	v.Metric("workers convicted", float64(len(convicted)), "")
 	v.addRoundingMetrics()
 	v.Metric("tasks revisited", float64(revisited), "")

@@ -169,8 +169,8 @@ func (a *attempt) isOverruled(r *result, hasFalseIndex bool) bool {
 	return s.checked == checkedByReferee && s.considers(a) && !s.wrong && (hasFalseIndex || t.comparator().differs(r, s.output))
 }
 
-// checkConvicted checks that a wrong result convicted its worker if it answered a probe, or if a referee then decided
-// the task. The result must be one that the requester has certainly looked at.
+// checkConvicted checks that a wrong result convicted its worker if it answered a probe, if a referee then decided
+// the task, or under Freivalds' test. The result must be one that the requester has certainly looked at.
 func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End, isOnlyIndex bool) {
 	t, p := a.task, v.p.cheaterConvicted
 	_, convicted := v.firstBlamed[verdictKey{t.host, spaceIdentity{t.space.ID, v.author(a, r)}}]
@@ -184,7 +184,7 @@ func (v *privateTasks) checkConvicted(a *attempt, r *result, end sim.End, isOnly
 		v.excuse.hostDown.If(v.History.Lives[t.host] != a.life || !end.View.Up(t.host)),
 	)
 	p.FailUnless(excuse, t.violation(r.at, a.peer).Known(v.convictionDefect(a, isOnlyIndex)),
-		"host %d did not convict host %d, whose result in task %s a referee's answer contradicted", t.host, a.peer, t)
+		"host %d did not convict host %d, whose result in task %s a referee's answer or a test contradicted", t.host, a.peer, t)
 }
 
 // hasByzantineValidator reports whether a Byzantine user could make rulings that others must believe.
@@ -255,10 +255,13 @@ func (v *privateTasks) checkEvidence(x *evidence) {
 	switch {
 	case !verifyClaim(space, &x.Claim):
 		why = "the worker did not sign its claim"
-	case !verifyClaim(space, &x.Ruling):
+	case x.Ruling.Sig == nil && !v.hasTested(o.Host, &x.Claim):
+		why = "it has no ruling, and the host has tested no result of that job"
+	case x.Ruling.Sig != nil && !verifyClaim(space, &x.Ruling):
 		why = "the referee did not sign its ruling"
 	case terms == nil || terms.Kind != model.TermsKind || terms.Chain.Device != decode.ToKey(x.Claim.Device):
 		why = "it does not name the terms of the claim's device"
+	case x.Ruling.Sig == nil:
 	case x.Step == 0 && jobOf(&x.Claim.Job) != jobOf(&x.Ruling.Job):
 		why = "the claims are about different jobs"
 	case x.Step == 0 && bytes.Equal(x.Claim.Output, x.Ruling.Output):

@@ -77,15 +77,15 @@ func (v *privateTasks) countSound(s *settlement) (sound int) {
 	return sound
 }
 
-// executionsExcuse returns why a round may have taken more executions than the most that its strategy needs, or nil. Under
-// a quorum, each attempt that is not sound explains only one more.
+// executionsExcuse returns why a round may have taken more executions than the most that its strategy needs, or nil. Without
+// a referee, each attempt that is not sound explains only one more.
 func (v *privateTasks) executionsExcuse(s *settlement, most int) *report.Excuse {
 	switch {
 	case v.undisturbed(s):
 		return nil
 	case s.round.interrupted:
 		return v.excuse.hostDown
-	case s.task.strategy() == model.VerifyQuorum:
+	case !s.task.mayNeedReferee():
 		return v.excuse.failedAttempts.If(v.countSound(s) <= most)
 	}
 	return cmp.Or(
@@ -102,7 +102,7 @@ func (v *privateTasks) checkExecutions(s *settlement) {
 		return
 	}
 	most := 2
-	if t.spec.Verify == model.VerifyQuorum {
+	if !t.mayNeedReferee() {
 		most = t.spec.Needed()
 	} else if t.spec.Verify == model.VerifySpotCheck && t.reopened {
 		most++ // a revised output is refereed, whether or not there was a probe

@@ -48,7 +48,12 @@ func (t *task) deadline() time.Duration {
 
 // attended reports whether a task's requester is up on a release that can run it, and its user has been signed in there since a time.
 func (v *privateTasks) attended(t *task, since time.Duration) bool {
-	return v.hosts[t.host].up && v.History.SignedInSince(t.host, t.user, since) && !v.History.LostTasksByRollback(t.host, t.space, t.at)
+	return v.hosts[t.host].up && v.History.SignedInSince(t.host, t.user, since) && !v.lostByRollback(t)
+}
+
+// lostByRollback reports whether a requester has gone back to a release that cannot run a task.
+func (v *privateTasks) lostByRollback(t *task) bool {
+	return v.History.LostTasksByRollback(t.host, t.space, t.at) || v.lacksStrategy(t)
 }
 
 // absenceExcuse returns why a task was not attended since a time, or nil if it was.
@@ -58,7 +63,7 @@ func (v *privateTasks) absenceExcuse(t *task, since time.Duration) *report.Excus
 		return nil
 	case !v.hosts[t.host].up:
 		return v.excuse.hostDown
-	case v.History.LostTasksByRollback(t.host, t.space, t.at):
+	case v.lostByRollback(t):
 		return v.excuse.oldRelease
 	}
 	return v.excuse.signedOut
@@ -141,7 +146,7 @@ func (v *privateTasks) onReply(e *sim.Event, h *taskHost, out *step.Reply) {
 func (t *task) checkDone(r *model.Request, body *taskReply) string {
 	for _, s := range slices.Backward(t.settlements) {
 		same := (t.isAnalysis() || bytes.Equal(s.output, body.Output)) && len(s.supports) == len(body.Workers) &&
-			slices.Index([]string{"none", "peers", "referee"}, body.Checked) == s.checked
+			slices.Index([]string{"none", "peers", "referee", model.VerifyFreivalds}, body.Checked) == s.checked
 		for _, x := range s.supports {
 			same = same && slices.ContainsFunc(body.Workers, func(w []byte) bool { return decode.ToKey(w) == x.identity })
 		}
@@ -178,7 +183,7 @@ func (v *privateTasks) checkDenial(h *taskHost, t *task, r *model.Request, code 
 }
 
 func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
-	return v.History.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t)
+	return v.History.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t) || v.lacksStrategy(t)
 }
 
 // goesWithErasure reports whether a requester may have forgotten a task, because it has erased text since.
@@ -385,9 +390,12 @@ func (v *privateTasks) checkNotStalled(h *taskHost, t *task, at report.Violation
 // stallExcuse returns why a requester may leave a task waiting, or nil.
 func (v *privateTasks) stallExcuse(h *taskHost, t *task, now time.Duration) *report.Excuse {
 	validatorBusy := h.loaded > 0 || h.unloadedAt > now-slack
-	needsReferee := t.strategy() == model.VerifyValidator || t.strategy() != model.VerifyQuorum && (validatorBusy || !v.refereesItself(t))
+	needsReferee := t.strategy() == model.VerifyValidator || t.mayNeedReferee() && (validatorBusy || !v.refereesItself(t))
 	isOwnReferee := slices.ContainsFunc(t.attempts, func(a *attempt) bool { return a.peer == 0 })
 	needed, free := max(t.spec.Needed(), 2), 0
+	if t.strategy() == model.VerifyFreivalds {
+		needed = 1
+	}
 	for _, c := range v.pool(h, t, now-slack, now) {
 		if v.willing(c.host, t, now-slack) && h.learnedAt < now-slack {
 			free++

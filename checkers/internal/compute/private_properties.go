@@ -19,7 +19,7 @@ type privateProperties struct {
 func declarePrivateProperties(t *report.Table, x excuses) privateProperties {
 	return privateProperties{
 		correctResult: t.Safety("task-correct-result",
-			"A private task's result is that of the reference, unless only Byzantine workers vouched for it and no referee was asked.",
+			"A private task's result is that of the reference, unless only Byzantine workers vouched for it, and neither a referee nor Freivalds' test checked it.",
 			x.unstableKernel, x.byzantineVouchers),
 		refereedResult: t.Safety("task-refereed-result",
 			"A result that an honest referee decided is that of the reference.", x.unstableKernel, x.byzantineVouchers),
@@ -38,11 +38,11 @@ func declarePrivateProperties(t *report.Table, x excuses) privateProperties {
 		disputeRefereed: t.Safety("task-dispute-refereed",
 			"Workers' disagreement goes to a referee, if the strategy has one.", x.noReferee, x.failedAttempts),
 		cheaterConvicted: t.Safety("task-cheater-convicted",
-			"A worker whose result a referee or a known answer contradicts is convicted.", x.hostDown, x.unstableKernel, x.byzantineValidator),
+			"A worker whose result a referee, a known answer or Freivalds' test contradicts is convicted.", x.hostDown, x.unstableKernel, x.byzantineValidator),
 		noFalseConviction: t.Safety("task-no-false-conviction",
 			"No honest node convicts an honest worker, whoever accuses it, if its rounding is within the comparator.", x.byzantineValidator, x.rounding),
 		evidencePublished: t.Safety("task-evidence-published",
-			"A conviction is backed by an operation that holds the worker's and the referee's differing, validly signed claims.",
+			"A conviction is backed by an operation that holds the worker's and the referee's differing, validly signed claims, or a claim that failed Freivalds' test.",
 			x.hostDown, x.diskFault, x.rights),
 		evidenceBinds: t.Safety("task-evidence-binds",
 			"Evidence binds its author, also after a restart, and with a validator's ruling every requester that has it.",

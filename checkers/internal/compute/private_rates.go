@@ -233,6 +233,8 @@ func (t *task) wrongChance(f float64) float64 {
 		return (1 - audit) * f
 	case model.VerifyBisection:
 		return collusion(2, f)
+	case model.VerifyFreivalds:
+		return 0
 	}
 	return f // a spot check finds the worker out, but not this result
 }

@@ -30,6 +30,8 @@ type task struct {
 	info    step.KernelInfo
 	at      time.Duration
 
+	testedUntil time.Duration // when its latest test ends; the events of a step bear the time at which that begins
+
 	repin    *repin // the latest in this boot of its requester, or nil
 	jobRepin *repin // the one from which job stems, or nil
 
@@ -151,6 +153,11 @@ func (t *task) strategy() string {
 	return t.spec.Verify
 }
 
+// mayNeedReferee reports whether the task's strategy has a referee.
+func (t *task) mayNeedReferee() bool {
+	return t.strategy() != model.VerifyQuorum && t.strategy() != model.VerifyFreivalds
+}
+
 // lease returns the least time that a worker has for an attempt.
 func (t *task) lease() time.Duration {
 	if t.spec == nil {
@@ -194,6 +201,8 @@ func (v *privateTasks) onTaskNote(e *sim.Event, h *taskHost, n *step.Note) {
 	case step.TaskRound:
 		t.bisected = true
 		v.checkBisectionRound(e, t, int(n.N))
+	case step.TaskTested:
+		v.onTested(t, e.Key.At, n.N)
 	case step.TaskSupported:
 		t.supports = append(t.supports, support{sim.HostOf(n.Peer), decode.ToKey(n.Data)})
 	case step.TaskSettled:

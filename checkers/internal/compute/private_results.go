@@ -42,6 +42,7 @@ const (
 	checkedNone = iota
 	checkedByPeers
 	checkedByReferee
+	checkedByTest
 )
 
 // signatureDensity sets how many of the honest hosts' signatures are verified. Those of Byzantine hosts all are.
@@ -64,8 +65,9 @@ func (v *privateTasks) onSettled(e *sim.Event, h *taskHost, t *task, n *step.Not
 		supports: t.supports, attempts: t.attempts, round: t.taskRound,
 	}
 	if t.last == nil {
-		v.timeSettled(t, s.at)
-		v.settleTimes = append(v.settleTimes, t.work().EndingAt(s.at))
+		verifiedAt := max(s.at, t.testedUntil)
+		v.timeSettled(t, verifiedAt)
+		v.settleTimes = append(v.settleTimes, t.work().EndingAt(verifiedAt))
 	}
 	t.settlements, t.last, t.supports = append(t.settlements, s), s, nil
 	h.kept += len(s.output) + len(v.inputs[t.job.input])
@@ -147,6 +149,10 @@ func (v *privateTasks) checkSettlement(s *settlement) {
 		p.Check()
 		return
 	}
+	if t.strategy() == model.VerifyFreivalds && want.err == nil {
+		v.failTested(s, want.out)
+		return
+	}
 	honest, blamed := v.honestVoucher(s)
 	excuse := cmp.Or(v.excuse.byzantineVouchers.If(!blamed), v.excuse.unstableKernel.If(t.info.Unstable))
 	s.wrong = !blamed || !t.info.Unstable
@@ -207,6 +213,12 @@ func (v *privateTasks) checkSupport(s *settlement) {
 		return a.job == s.job && !t.comparator().differs(r, s.output)
 	}
 	p.Check()
+	if s.checked == checkedByTest {
+		if t.strategy() != model.VerifyFreivalds || v.findResult(s, step.TaskAssigned, agrees) == nil {
+			p.Fail(s.violation(), "host %d called the result of task %s tested, but it has another strategy, or no worker had signed that output", t.host, t)
+		}
+		return
+	}
 	if s.checked == checkedByReferee {
 		own := slices.ContainsFunc(s.attempts, func(a *attempt) bool { return a.peer == 0 && a.started > 0 })
 		if !own && v.findResult(s, step.TaskReferred, agrees) == nil {
@@ -293,6 +305,7 @@ func (v *privateTasks) checkResults(t *task, end sim.End) (wrong int) {
 			wrong++
 		}
 		isExposed := a.role == step.TaskProbed && (isWrong || hasFalseIndex) || a.role == step.TaskAssigned && a.isOverruled(r, hasFalseIndex)
+		isExposed = isExposed || isWrong && a.isTested(r)
 		if isExposed && r.timely && r.hasData && v.signed(a, r) {
 			v.checkConvicted(a, r, end, hasFalseIndex && !isWrong)
 		}

@@ -55,7 +55,7 @@ func (v *privateTasks) unservedExcuse(h *taskHost, t *task, now time.Duration) *
 	if t.repin != nil {
 		since = max(since, t.repin.at)
 	}
-	needsReferee := t.strategy() != model.VerifyQuorum && (t.results > 0 || !v.refereesItself(t))
+	needsReferee := t.mayNeedReferee() && (t.results > 0 || !v.refereesItself(t))
 	excuse := cmp.Or(
 		v.timerExcuse(t, now),
 		v.absenceExcuse(t, since),

@@ -188,6 +188,7 @@ func (v *privateTasks) countStep(e *sim.Event, j *job) {
 	if a := j.attempt; a != nil {
 		a.started++
 		if v.executions += a.stepWeight(); j.own {
+			v.ownWork += a.stepWeight()
 			v.checkRefereeSteps(e, a, a.started)
 		}
 	}

@@ -22,3 +22,9 @@ func (b *History) fetchesBeforeLeaving(h sim.HostID, life uint32) bool {
 func (b *History) recoversPayloads(h sim.HostID, life uint32) bool {
 	return truth.GapIn(b.Truth.Host(h), life, truth.DiscardsPayloads) == nil
 }
+
+// LacksStrategy reports whether a host's release in some boot does not know a verification strategy. It refuses such a task, and
+// leaves a stored one alone.
+func (b *History) LacksStrategy(h sim.HostID, life uint32, verify string) bool {
+	return verify == VerifyFreivalds && truth.GapIn(b.Truth.Host(h), life, truth.NoFreivalds) != nil
+}

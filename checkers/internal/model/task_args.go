@@ -8,6 +8,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -34,6 +35,7 @@ const (
 	VerifySpotCheck = "spot-check"
 	VerifyValidator = "validator"
 	VerifyBisection = "bisection"
+	VerifyFreivalds = "freivalds"
 )
 
 // IsGraphKind reports whether a node computes jobs of this kind from its replica, without a device.
@@ -127,8 +129,11 @@ func (b *History) TaskSpecOf(body []byte) (TaskSpec, bool) {
 	return s, ok
 }
 
-// Needed returns how many agreeing workers the quorum strategy requires.
+// Needed returns how many agreeing workers the quorum strategy requires, or Freivalds' test.
 func (s *TaskSpec) Needed() int {
+	if s.Verify == VerifyFreivalds {
+		return 1
+	}
 	return cmp.Or(s.Quorum, 2)
 }
 
@@ -152,11 +157,11 @@ func (s *TaskSpec) Comparator(info step.KernelInfo) (name string, tolerance floa
 func (s *TaskSpec) Conflict(info step.KernelInfo) string {
 	compare, tolerance := s.Comparator(info)
 	switch {
-	case !slices.Contains([]string{VerifyQuorum, VerifyAdaptive, VerifySpotCheck, VerifyValidator, VerifyBisection}, s.Verify):
+	case !slices.Contains([]string{VerifyQuorum, VerifyAdaptive, VerifySpotCheck, VerifyValidator, VerifyBisection, VerifyFreivalds}, s.Verify):
 		return fmt.Sprintf("%q is no verification strategy", s.Verify)
 	case s.Quorum != 0 && s.Verify != VerifyQuorum:
 		return "it sets a quorum for another strategy"
-	case s.Audit != nil && (s.Verify == VerifyQuorum || s.Verify == VerifyBisection):
+	case s.Audit != nil && (s.Verify == VerifyQuorum || s.Verify == VerifyBisection || s.Verify == VerifyFreivalds):
 		return "it sets an audit rate for a strategy that has none"
 	case s.Lease < 100:
 		return "its lease is under 100 ms"
@@ -172,6 +177,8 @@ func (s *TaskSpec) Conflict(info step.KernelInfo) string {
 		return "it has several steps, but its job cannot be iterated"
 	case s.Verify == VerifyBisection && (s.Steps < 2 || compare != step.CompareExact):
 		return "bisection needs two steps and an exact comparison"
+	case s.Verify == VerifyFreivalds && (s.Name != gpu.MatMulInt8 || compare != step.CompareExact):
+		return "Freivalds' test needs an exact product of integers"
 	case s.Steps*len(s.Input) > MaxTaskStates:
 		return "its states are too large"
 	case compare != step.CompareExact && compare != step.CompareTolerance && compare != step.CompareTopK:

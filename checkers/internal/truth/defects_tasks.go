@@ -5,6 +5,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 // The defects of private tasks in v0.2 to v0.7.
 const (
 	AcceptsInvalidInputs Gap = "accepts-invalid-inputs"
+	NoFreivalds          Gap = "no-freivalds"
 	RetriesLostDevices   Gap = "retries-lost-devices"
 	AnswersOnClosedLink  Gap = "answers-on-closed-link"
 	DeadlinesIgnoreSleep Gap = "deadlines-ignore-sleep"
@@ -52,6 +53,10 @@ func taskDefects() (rows []KnownGap) {
 			Gap: AcceptsInvalidInputs, Build: build, FixedIn: "after " + released.V07,
 			What:    "accepts a private task whose input is invalid",
 			Instead: "The task ends without a result.",
+		}, KnownGap{
+			Gap: NoFreivalds, Build: build, FixedIn: "after " + released.V07,
+			What:    "lacks the verification strategy `freivalds`",
+			Instead: "It denies such a task, and does not resume one that a later release has stored. It can be a worker.",
 		})
 	}
 	return rows

@@ -58,6 +58,7 @@ const (
 	NewestCharter  Feature = "newest charter from the start"
 	LostDisk       Feature = "lost disk"
 	LargeQuorum    Feature = "quorums of three"
+	TestedProducts Feature = "products under Freivalds' test"
 	DeviceJobs     Feature = "jobs that run on a device"
 	WillingWorkers Feature = "workers that always take jobs"
 )

@@ -9,12 +9,13 @@ import (
 )
 
 // evidence holds the arguments of a compute.evidence operation: a worker's claim, and a referee's that contradicts it.
-// A majority is never evidence, since a clique can outvote an honest worker (I25).
+// A majority is never evidence, since a clique can outvote an honest worker (I25). A claim that has failed Freivalds' test
+// has no ruling. Others lack the input, so it binds only its author.
 type evidence struct {
 	Worker  hash     `cbor:"worker"`           // its terms, which tie the device to an identity
 	Referee hash     `cbor:"referee,omitzero"` // the validator's terms; zero if the author was its own referee
 	Claim   claim    `cbor:"claim"`
-	Ruling  claim    `cbor:"ruling"`
+	Ruling  claim    `cbor:"ruling,omitzero"`
 	Outputs [][]byte `cbor:"outputs,omitempty"` // of both, where a difference of hashes proves nothing
 
 	// After a bisection, the ruling is about one step, and proofs show what the worker claimed of it.
@@ -48,8 +49,20 @@ func (ts *Tasks) accuse(a, ruling *attempt, e evidence) {
 	if t.kernel.Compare != step.CompareExact && !needsInput && len(a.output) == len(ruling.output) && len(a.output) <= chunkSize {
 		e.Outputs = [][]byte{a.output, ruling.output}
 	}
-	ts.convict(t.space, a.worker.owner)
-	ts.unpublished = append(ts.unpublished, &unpublished{space: t.space, draft: op.Draft{Kind: op.ComputeEvidence, Args: ts.encode(&e), About: about}})
+	ts.convictWith(t.space, a.worker.owner, &e, about)
+}
+
+// accuseByTest convicts the worker of an attempt whose output has failed Freivalds' test, and publishes its claim.
+func (ts *Tasks) accuseByTest(a *attempt) {
+	if !a.worker.owner.convicted {
+		ts.convictWith(a.task.space, a.worker.owner, &evidence{Worker: a.worker.op.ID, Claim: *a.claim}, []op.ID{a.worker.op.ID})
+	}
+}
+
+// convictWith convicts a user, and publishes evidence that names some terms.
+func (ts *Tasks) convictWith(s *space, o *owner, e *evidence, about []op.ID) {
+	ts.convict(s, o)
+	ts.unpublished = append(ts.unpublished, &unpublished{space: s, draft: op.Draft{Kind: op.ComputeEvidence, Args: ts.encode(e), About: about}})
 	ts.publishEvidence()
 }
 

@@ -19,6 +19,7 @@ const (
 	SpotCheck = "spot-check"
 	Validator = "validator"
 	Bisection = "bisection"
+	Freivalds = "freivalds"
 )
 
 // Limits of a task.
@@ -135,8 +136,8 @@ func (s *Spec) completeStrategy() error {
 	s.Verify, s.Referee = cmp.Or(s.Verify, Quorum), cmp.Or(s.Referee, "auto")
 	samples := s.Verify == Adaptive || s.Verify == SpotCheck || s.Verify == Validator
 	switch {
-	case !samples && s.Verify != Quorum && s.Verify != Bisection:
-		return errors.New("verify: must be quorum, adaptive, spot-check, validator or bisection")
+	case !samples && s.Verify != Quorum && s.Verify != Bisection && s.Verify != Freivalds:
+		return errors.New("verify: must be quorum, adaptive, spot-check, validator, bisection or freivalds")
 	case s.Quorum > maxQuorum || s.Quorum != 0 && s.Verify != Quorum:
 		return fmt.Errorf("quorum: must be 1 to %d, and needs verify: quorum", maxQuorum)
 	case s.Audit != nil && (*s.Audit > perMille || !samples):
@@ -145,14 +146,24 @@ func (s *Spec) completeStrategy() error {
 		return errors.New("referee: must be auto or, with verify: adaptive, none")
 	case s.Verify == Bisection && (s.Steps == 0 || s.Compare != step.CompareExact):
 		return errors.New("verify: bisection needs at least 2 steps and an exact comparison")
+	case s.Verify == Freivalds && s.Name != integerProduct:
+		return fmt.Errorf("verify: freivalds checks only %s; choose another strategy for %s", integerProduct, s.Name)
+	case s.Verify == Freivalds && s.Compare != step.CompareExact:
+		return errors.New("compare: freivalds is exact; leave out compare and tolerance")
 	}
 	s.Quorum = cmp.Or(s.Quorum, defaultQuorum)
-	if s.Audit == nil {
+	if s.Audit == nil && s.Verify != Freivalds { // see isComplete
 		if s.Audit = new(uint32(defaultAudit)); s.Verify == Validator {
 			*s.Audit = perMille
 		}
 	}
 	return nil
+}
+
+// isComplete reports whether a stored spec has its defaults. Releases up to v0.7 would accept any result under a strategy that they
+// do not know, but they leave a task without Audit on the disk. So one under Freivalds has none.
+func (s *Spec) isComplete() bool {
+	return s.Retries != nil && (s.Audit != nil || s.Verify == Freivalds)
 }
 
 // BisectOneStep turns the bisection of a job that has only one step into what it amounts to: two workers compute that step, and

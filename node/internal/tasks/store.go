@@ -249,7 +249,7 @@ func (ts *Tasks) restore(disk []step.Record, sealed bool) {
 			continue
 		}
 		log := ts.cfg.Journal.Log(rec.Space)
-		if info, _ := ts.kernel(rec.Spec.Name); log == nil || info.Kind == "" || rec.Spec.Audit == nil || rec.Spec.Retries == nil {
+		if info, _ := ts.kernel(rec.Spec.Name); log == nil || info.Kind == "" || !rec.Spec.isComplete() {
 			continue
 		}
 		if ts.spaceOf(log).sealed != sealed {

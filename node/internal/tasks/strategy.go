@@ -99,6 +99,8 @@ func (ts *Tasks) advance(t *task) {
 		ts.needAgreement(t, results, int(t.spec.Quorum))
 	case t.spec.Verify == Bisection:
 		ts.advanceBisection(t, results)
+	case t.spec.Verify == Freivalds:
+		ts.advanceFreivalds(t, results)
 	case len(results) == 0:
 		ts.request(t, 1-len(t.attempts), false)
 	case len(results) == 1 && !results[0].audited: // after a late result, its replacement may be under way

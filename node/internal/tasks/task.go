@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/cipher"
 	"encoding/binary"
+	"fmt"
 	"slices"
 	"time"
 
@@ -33,6 +34,7 @@ const (
 	unchecked = iota
 	byPeers
 	byReferee
+	byTest
 )
 
 // Update is the state of a task, as its watcher is told.
@@ -41,8 +43,8 @@ type Update struct {
 	State   string
 	Output  []byte   // if Done
 	Legend  []byte   // that of the spec, if Done
-	Checked string   // "none", "peers" or "referee"
-	Workers []op.Key // the identities that the output rests on; none if a referee computed it
+	Checked string   // "none", "peers", "referee" or "freivalds"
+	Workers []op.Key // the identities that the output rests on; none if a referee computed it, or it passed Freivalds' test
 	Revised bool     // the output differs from an earlier one
 	Err     error    // a *step.Denial, if Failed
 }
@@ -124,6 +126,9 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 	if err := checkInput(info, &spec); err != nil {
 		ts.out.Cost += op.HashCost(len(spec.Input)) // newTask charges that of a valid one
 		return id, err
+	}
+	if _, isTestable := productOf(spec.Input); spec.Verify == Freivalds && !isTestable {
+		return id, fmt.Errorf("input: freivalds needs a whole product with sides of at most %d", maxTestedSide)
 	}
 	choosesVersion := local && !ts.cfg.Local.NamesVersion(spec.Input)
 	if local {
@@ -332,7 +337,7 @@ func (t *task) update() Update {
 	case Done:
 		u.Output, u.Workers, u.Revised = t.Output, t.Workers, t.Revised
 		u.Legend = t.spec.Legend
-		u.Checked = [...]string{"none", "peers", "referee"}[min(t.Checked, byReferee)]
+		u.Checked = [...]string{"none", "peers", "referee", Freivalds}[min(t.Checked, byTest)]
 	case Failed:
 		why := "too many attempts failed"
 		if t.Code == step.DenyDeadline {

@@ -44,6 +44,8 @@ func themes() []theme {
 	}
 	validator := verification("validator")
 	validator.strategies = append(validator.strategies, "false-accuser")
+	freivalds := verification("freivalds")
+	freivalds.since, freivalds.add = 7, (*focusedDraft).testedProducts
 	chat := application("chat", "chat")
 	chat.apps, chat.work = []string{"chat", ""}, words("chat readers visits")
 	subscription := application("subscription")
@@ -110,6 +112,8 @@ func themes() []theme {
 		{name: "rollout", add: (*focusedDraft).rollout, faults: words("bad-hosting bad-hosting full-disk bad-disk torn-step"), strategies: words("poisoner")},
 		{name: "releases", add: (*focusedDraft).releases, faults: words("power-loss torn-step full-disk newer-disk"),
 			strategies: words("later-release"), requests: words("upgrade_space")},
+
+		freivalds,
 	}
 }
 
@@ -279,6 +283,7 @@ func (x *focusedDraft) dismissValidators(t *workload.Tasks) {
 func verifiedBy(verify string) func(*focusedDraft) {
 	return func(x *focusedDraft) {
 		x.Require(needs.DeviceJobs)
+		x.Exclude(needs.TestedProducts)
 		if verify == "bisection" || x.OneIn("long jobs", 4) {
 			x.Require(needs.LongJobs)
 		}
@@ -306,6 +311,15 @@ func verifiedBy(verify string) func(*focusedDraft) {
 			x.dismissValidators(t)
 		}
 	}
+}
+
+// testedProducts has tasks under Freivalds' test, which needs no validator.
+func (x *focusedDraft) testedProducts() {
+	x.Require(needs.DeviceJobs, needs.TestedProducts)
+	if x.OneIn("faulty device", 6) {
+		x.addFault("gpu-loss")
+	}
+	x.dismissValidators(x.addTasks())
 }
 
 // jobs has tasks that query, index or analyse what users write.

@@ -141,7 +141,7 @@ func subjectsOfTasks() []subject {
 			absence: "no private task was submitted", evidence: of("compute", "private tasks"),
 			counts: of("compute", "private tasks *", "wrong results returned", "wrong results upheld", "workers convicted", "tasks revisited", "rounding *"),
 		},
-		{absence: "no private task settled", evidence: of("compute", "private tasks settled"), ratios: of("compute", "redundancy", "bytes per private task")},
+		{absence: "no private task settled", evidence: of("compute", "private tasks settled"), ratios: of("compute", "redundancy", "requester share", "bytes per private task")},
 		{absence: "no task settled", evidence: of("compute", "tasks settled"), ratios: of("compute", "worker time per task")},
 		{absence: "no dispute was bisected", evidence: of("compute", "bisection rounds"), counts: of("compute", "bisection rounds", "referee share")},
 		{

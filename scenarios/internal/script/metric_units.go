@@ -52,7 +52,7 @@ func unitsOfMetrics() map[string][]string {
 			"reconciliation per missing operation",
 		},
 		"%": {
-			"referee share", "bound", "durable share", "operations that overlap another on their element", "reliability",
+			"referee share", "requester share", "bound", "durable share", "operations that overlap another on their element", "reliability",
 			"reliability after the failure", "space *: bytes at a priority beacon", "space * served",
 			"greatest share of the graph at one host", "audio late", "audio skipped", "audio lost", "voice frames lost",
 		},

@@ -52,6 +52,11 @@ func ExpectsCode(s Step) bool {
 	})
 }
 
+// AsksForFreivalds reports whether a step submits a private task under that strategy.
+func AsksForFreivalds(s Step) bool {
+	return SubmitsPrivateTask(s.Do) && s.With["verify"] == "freivalds"
+}
+
 // RunsTasks reports whether a step submits a public or private task, or offers to work on such tasks.
 func RunsTasks(s Step) bool {
 	return slices.Contains([]string{"consent", "set_terms", "submit_task"}, s.Do) || SubmitsPrivateTask(s.Do) ||

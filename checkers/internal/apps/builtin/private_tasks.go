@@ -131,7 +131,7 @@ func optionMeanings() apps.Meanings {
 		"referee":  "none makes the adaptive strategy resolve a disagreement by more workers; auto if absent",
 		"retries":  "failed attempts after which the task fails, without those on broken devices, from 0 to 64; 8 if absent",
 		"today":    "with for_task, the day from which open tasks are scheduled",
-		"verify":   "verification strategy: quorum (if absent), adaptive, spot-check, validator or bisection",
+		"verify":   "verification strategy: quorum (if absent), adaptive, spot-check, validator, bisection, or freivalds for matmul.i8",
 	}
 }
 
@@ -229,6 +229,9 @@ func invalidInput(f *apps.Facts, r *model.Request, spec *model.TaskSpec) string 
 func specCanRun(f *apps.Facts, r *model.Request, spec *model.TaskSpec) (why string, allowed bool) {
 	if (spec.ForTask != nil || spec.Today != nil) && truth.SchemaIn(f.History.Truth.Host(r.Host), r.Life) < model.AnalysisSchema {
 		return "the host's release links no task to Goals", false
+	}
+	if f.History.LacksStrategy(r.Host, r.Life, spec.Verify) {
+		return "the host's release lacks the strategy", false
 	}
 	if f.History.Truth.Kernels == nil {
 		return "", false

@@ -188,7 +188,7 @@ func TestRecoveryRowsByHand(t *testing.T) {
 
 // Four tasks on five honest workers, with every result audited. No worker does enough of them to be trusted.
 func TestEveryTasksRowByHand(t *testing.T) {
-	executions := map[string]float64{"quorum-2": 2, "quorum-3": 3, "boinc": 2, "adaptive": 2, "spot-check": 2, "validator": 2, "bisection": 2}
+	executions := map[string]float64{"quorum-2": 2, "quorum-3": 3, "boinc": 2, "adaptive": 2, "spot-check": 2, "validator": 2, "bisection": 2, "freivalds": 1}
 	for _, s := range taskStrategies(benchAudit) {
 		for _, s.tasks.Burst = range []int{1, 4} {
 			if s.tasks.Audit != nil && *s.tasks.Audit > 0 {
@@ -197,6 +197,9 @@ func TestEveryTasksRowByHand(t *testing.T) {
 			c := TasksCase{Strategy: s.name, Workers: 5, Tasks: 4}
 			got, err := new(TasksOptions).measure(c, s.tasks, 1)
 			want := TasksRun{Seed: 1, Digest: got.Digest, Settled: 4, Redundancy: executions[s.name]}
+			if s.name == "freivalds" {
+				want.OwnShare = 100 * (1.0/32 + 1.0/64 + 1.0/64)
+			}
 			want.Bytes, want.WorkerTime, want.Settling = got.Bytes, got.WorkerTime, got.Settling // TestTasksOfAKernel has these
 			if err != nil || got != want {
 				t.Errorf("%s in bursts of %d: want %+v, got %+v: %v", s.name, s.tasks.Burst, want, got, err)

@@ -61,6 +61,7 @@ type TasksRun struct {
 	Standing   float64 `json:"wrong_standing"` // accepted, and not revisited by the end
 	Upheld     float64 `json:"wrong_upheld"`   // of Returned, those of the tasks that Standing counts
 	Redundancy float64 `json:"redundancy"`
+	OwnShare   float64 `json:"requester_share_percent"` // of a task's work, what its requester computed itself
 	Convicted  float64 `json:"convicted"`
 	Bytes      float64 `json:"bytes_per_task"`
 	WorkerTime float64 `json:"worker_s_per_task"`
@@ -70,6 +71,9 @@ type TasksRun struct {
 
 // benchAudit is the share of results that the sampling strategies check by default, which is the node's default for adaptive.
 const benchAudit = 0.2
+
+// testedShape is that of the products under Freivalds' test, unless the options choose the tasks. The test saves nothing on tiny ones.
+const testedShape = "32x64x64"
 
 // maxQuorum is the largest quorum that a task may ask for.
 const maxQuorum = 16
@@ -98,6 +102,7 @@ func taskStrategies(audit float64) []taskStrategy {
 		{"boinc", workload.Tasks{Verify: []string{"adaptive"}, Audit: new(0.0), Referee: "none"}, func(TasksCase) float64 { return math.NaN() }},
 		sampled("adaptive"), sampled("spot-check"), sampled("validator"),
 		{"bisection", workload.Tasks{Verify: []string{"bisection"}, Steps: 4, Kernels: []string{gpu.PageRankStep}}, func(c TasksCase) float64 { return c.Cheat * c.Byzantine * c.Byzantine }},
+		{"freivalds", workload.Tasks{Verify: []string{"freivalds"}, Kernels: []string{gpu.MatMulInt8}, Shape: testedShape}, func(TasksCase) float64 { return math.NaN() }},
 	}
 }
 
@@ -261,7 +266,10 @@ func (c TasksCase) scenario(tasks workload.Tasks) scenarios.Scenario {
 		},
 	}
 	tasks.Workers, tasks.Validators, tasks.Requesters = []string{"workers"}, []string{"validators"}, []string{"requesters"}
-	tasks.Tasks, tasks.Shape = c.Tasks, c.Shape
+	tasks.Tasks = c.Tasks
+	if c.Kernel != "" {
+		tasks.Shape = c.Shape
+	}
 	if tasks.Kernels == nil {
 		tasks.Kernels = []string{cmp.Or(c.Kernel, gpu.PageRankStep)}
 	}
@@ -288,7 +296,7 @@ func (o *TasksOptions) measure(c TasksCase, tasks workload.Tasks, seed uint64) (
 	return run, readMetrics(r, map[string]*float64{
 		"private tasks settled": &run.Settled, "wrong results returned": &run.Returned, "wrong results accepted": &run.Accepted,
 		"wrong results standing": &run.Standing, "redundancy": &run.Redundancy, "workers convicted": &run.Convicted,
-		"wrong results upheld": &run.Upheld,
+		"wrong results upheld": &run.Upheld, "requester share": &run.OwnShare,
 	})
 }
 

@@ -26,6 +26,7 @@ type TasksRow struct {
 	Surviving  Proportion `json:"surviving"`         // of the wrong results that were returned, those that stand
 	Formula    *float64   `json:"formula,omitempty"` // for Standing: a prediction for a quorum, a guide for adaptive and validator, and otherwise a bound
 	Redundancy float64    `json:"redundancy"`
+	OwnShare   float64    `json:"requester_share_percent"`
 	Bytes      float64    `json:"bytes_per_task"` // like the next two, the mean over the runs
 	WorkerTime float64    `json:"worker_s_per_task"`
 	Settling   float64    `json:"settle_p50_s"`
@@ -63,13 +64,14 @@ func newTasksRow(c TasksCase, runs []TasksRun, formula float64) TasksRow {
 		sum.Standing += r.Standing
 		sum.Upheld += r.Upheld
 		sum.Redundancy += r.Redundancy
+		sum.OwnShare += r.OwnShare
 		sum.Bytes += r.Bytes
 		sum.WorkerTime += r.WorkerTime
 		sum.Settling += r.Settling
 	}
 	n := float64(len(runs))
 	row := TasksRow{
-		TasksCase: c, Runs: runs, Redundancy: sum.Redundancy / n,
+		TasksCase: c, Runs: runs, Redundancy: sum.Redundancy / n, OwnShare: sum.OwnShare / n,
 		Bytes: sum.Bytes / n, WorkerTime: sum.WorkerTime / n, Settling: sum.Settling / n,
 		Accepted: newProportion(sum.Accepted, sum.Settled), Standing: newProportion(sum.Standing, sum.Settled),
 		Surviving: newProportion(sum.Upheld, sum.Returned),
@@ -131,11 +133,12 @@ func (t TasksTable) String() string {
 // costText returns a table of what a task costs under each strategy, at one cheating rate.
 func (t TasksTable) costText(cheat float64) string {
 	var b strings.Builder
-	const line = "%-10s %5s %21s %21s %25s\n"
+	const line = "%-10s %5s %12s %16s %23s %23s\n"
 	fmt.Fprintf(&b, "What a task costs%s:\n", strings.TrimSuffix(" in "+t.Rows[0].loadName(), " in "))
-	fmt.Fprintf(&b, line, "strategy", "Byz.", "bytes", "worker-seconds", "median time to settle")
+	fmt.Fprintf(&b, line, "strategy", "Byz.", "bytes", "worker-seconds", "requester's share, %", "median time to settle")
 	for _, r := range where(t.Rows, func(r TasksRow) bool { return r.Cheat == cheat }) {
-		fmt.Fprintf(&b, line, r.Strategy, fmt.Sprintf("%.4g", 100*r.Byzantine), results.Amount(r.Bytes, "B"), significant(r.WorkerTime), results.Amount(r.Settling, "s"))
+		fmt.Fprintf(&b, line, r.Strategy, fmt.Sprintf("%.4g", 100*r.Byzantine), results.Amount(r.Bytes, "B"), significant(r.WorkerTime),
+			percent(r.OwnShare/100), results.Amount(r.Settling, "s"))
 	}
 	return b.String()
 }

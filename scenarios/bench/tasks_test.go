@@ -5,6 +5,8 @@ import (
 	"math"
 	"strings"
 	"testing"
+
+	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
 // The expected values are the probabilities that most of 2m-1 independent draws are Byzantine.
@@ -102,5 +104,23 @@ func TestTasksMistakes(t *testing.T) {
 		if _, err := o.cases(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("want an error with %q, got %v", want, err)
 		}
+	}
+}
+
+func TestFreivaldsWithstandsHalfOfTheWorkers(t *testing.T) {
+	o := TasksOptions{
+		Strategies: []string{"freivalds", "quorum-2"}, Byzantine: []float64{0.5}, Kernel: gpu.MatMulInt8, Shape: "4x8x8",
+		Workers: 20, Tasks: 2000, Repeat: 1, Seed: 1,
+	}
+	if testing.Short() {
+		o.Tasks = 100
+	}
+	table, err := Tasks(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	tested, quorum := table.Rows[0].Runs[0], table.Rows[1].Runs[0]
+	if tested.Settled != float64(o.Tasks) || tested.Accepted != 0 || tested.Convicted != 10 || quorum.Accepted < quorum.Settled/4 {
+		t.Errorf("want every task right and 10 convictions, where a quorum fails; got %+v and %+v", tested, quorum)
 	}
 }

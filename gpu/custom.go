@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"regexp"
 	"slices"
+	"strings"
 )
 
 // Custom defines a compute kernel of another program. Its input is a header of u32 fields, followed by data. The functions
@@ -43,14 +43,17 @@ const (
 	maxWorkgroups  = 65535   // WebGPU's default limit for each dimension of a dispatch
 )
 
-// customName is safe in lists of words and in a device profile.
-var customName = regexp.MustCompile(`^[a-z][a-z0-9._-]{0,63}$`)
+// isValidName reports whether a name is safe in lists of words and in a device profile.
+func isValidName(name string) bool {
+	const letters = "abcdefghijklmnopqrstuvwxyz"
+	return len(name) <= 64 && strings.IndexAny(name, letters) == 0 && strings.Trim(name, letters+"0123456789._-") == ""
+}
 
 // validate checks the fields, without calling the functions.
 func (c Custom) validate() error {
 	isTolerance := c.Compare.Tolerance > 0 && !math.IsInf(c.Compare.Tolerance, 0)
 	switch {
-	case !customName.MatchString(c.Name):
+	case !isValidName(c.Name):
 		return fmt.Errorf("set Name to a letter and up to 63 more of a-z, 0-9, '.', '_' and '-', not %q", c.Name)
 	case c.Sizes == nil:
 		return errors.New("set Sizes")

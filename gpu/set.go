@@ -2,7 +2,7 @@ package gpu
 
 import (
 	"fmt"
-	"path/filepath"
+	"path"
 	"runtime"
 	"slices"
 	"strings"
@@ -96,7 +96,7 @@ func panicSite() string {
 	for {
 		frame, more := frames.Next()
 		if !strings.HasPrefix(frame.Function, "runtime.") && !strings.HasPrefix(frame.Function, "internal/") {
-			return fmt.Sprintf(" at %s:%d", filepath.Base(frame.File), frame.Line)
+			return fmt.Sprintf(" at %s:%d", path.Base(frame.File), frame.Line)
 		}
 		if !more {
 			return ""

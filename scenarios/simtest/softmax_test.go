@@ -13,8 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
-// faultyCopies runs the example with an edit to its shader, as a test that is its own GPU worker. The example's main ends the
-// process at an error.
+// faultyCopies has tests that are their own GPU worker, and edit the example's shader. Each fails with what the user would read.
 const faultyCopies = `package main
 
 import (
@@ -22,19 +21,28 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
 func TestMain(m *testing.M) {
 	if os.Getenv("FORGETS") == "" {
 		device.ServeIfWorker()
 	}
+	shader = strings.Replace(shader, os.Getenv("OLD"), os.Getenv("NEW"), 1)
 	os.Exit(m.Run())
 }
 
-func TestEdited(*testing.T) {
-	shader = strings.Replace(shader, os.Getenv("OLD"), os.Getenv("NEW"), 1)
-	main()
+func TestBench(*testing.T) { main() }
+
+func TestRun(t *testing.T) {
+	s, _ := scenarios.ParseWith("softmax.yaml", []byte(scenario), scenarios.Extensions{Kernels: []gpu.Custom{softmax()}})
+	o, err := scenarios.Run(s, scenarios.Settings{Seed: 1, Device: "auto"})
+	if err != nil {
+		t.Fatal("error:", err)
+	}
+	t.Fatal(o.Record.Warnings, "the run passed, with the digest", o.Record.Digest)
 }
 `
 
@@ -71,13 +79,23 @@ func TestSoftmaxFromAnotherModule(t *testing.T) {
 		t.Fatal(err)
 	}
 	mustRun("go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-o", "softmax.test", ".")
-	for want, env := range map[string][]string{
-		"compute kernel softmax.f32: its WGSL does not run":   {"OLD=var top", "NEW=var tip"},
-		"but softmax.f32 differs from its reference":          {"OLD=/ sum", "NEW=/ (sum + 0.01)"},
-		"call device.ServeIfWorker first in main or TestMain": {"FORGETS=1"},
+	typo, wrong := []string{"OLD=var top", "NEW=var tip"}, []string{"OLD=/ sum", "NEW=/ (sum + 0.01)"}
+	wrongInTasks := []string{"OLD=id.x >= header.rows", "NEW=id.x >= header.rows || header.rows == 4u"}
+	for _, c := range []struct {
+		test string
+		env  []string
+		want string
+	}{
+		{"Bench", typo, "compute kernel softmax.f32: its WGSL does not run"},
+		{"Bench", wrong, "but softmax.f32 differs from its reference"},
+		{"Bench", []string{"FORGETS=1"}, "call device.ServeIfWorker first in main or TestMain"},
+		{"Run", typo, "error: compute kernel softmax.f32: its WGSL does not run"},
+		{"Run", wrong, `\[the CPU computes softmax.f32 in place of the GPU .*\] ` + digest},
+		{"Run", wrongInTasks, `softmax.f32 differs from its reference for the header \[4 512\]\] ` + digest},
 	} {
-		if out, err := run(env, "./softmax.test"); err == nil || !strings.Contains(out, want) {
-			t.Errorf("%q: want an error with %q, got:\n%s", env, want, out)
+		out, err := run(c.env, "./softmax.test", "-test.run="+c.test)
+		if err == nil || !regexp.MustCompile(c.want).MatchString(out) {
+			t.Errorf("%s with %q: want a failure with %q, got:\n%s", c.test, c.env, c.want, out)
 		}
 	}
 }

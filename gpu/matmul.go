@@ -98,17 +98,16 @@ func matMul(l Limits) Kernel {
 			if err != nil {
 				return nil, 0, err
 			}
-			c := make([]uint32, in.M*in.N)
+			c := make([]float32, in.M*in.N)
 			for i := range in.M {
-				for j := range in.N {
-					var sum float32
-					for k := range in.K {
-						sum += float32(in.A[i*in.K+k] * in.B[k*in.N+j]) // the conversion prevents a fused multiply-add
+				sums := c[i*in.N:][:in.N]
+				for k, a := range in.A[i*in.K:][:in.K] { // a row's sums advance together, since columns of a large B miss the cache
+					for j, b := range in.B[k*in.N:][:len(sums)] {
+						sums[j] += float32(a * b) // the conversion prevents a fused multiply-add
 					}
-					c[i*in.N+j] = math.Float32bits(sum)
 				}
 			}
-			return encodeWords(c), matMulWork(in), nil
+			return EncodeFloats(c), matMulWork(in), nil
 		},
 		Variants: matMulVariants(),
 		Random: func(r *rand.Rand, size int) []byte {

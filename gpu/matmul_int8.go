@@ -46,12 +46,11 @@ func matMulInt8(l Limits) Kernel {
 			}
 			c := make([]uint32, in.M*in.N)
 			for i := range in.M {
-				for j := range in.N {
-					var sum int32
-					for k := range in.K {
-						sum += int32(int8(in.A[i*in.K+k])) * int32(int8(in.B[k*in.N+j]))
+				sums := c[i*in.N:][:in.N]
+				for k, a := range in.A[i*in.K:][:in.K] { // in the order of matmul.f32
+					for j, b := range in.B[k*in.N:][:len(sums)] {
+						sums[j] += uint32(int32(int8(a)) * int32(int8(b)))
 					}
-					c[i*in.N+j] = uint32(sum)
 				}
 			}
 			return encodeWords(c), in.work(), nil

@@ -52,6 +52,12 @@ func (s Shape) Random(kernel string, r *rand.Rand) []byte {
 	return AppendRandomElements(input, kernel, head+operand-len(input), r)
 }
 
+// RandomHead is Random for an input that leaves its operand out.
+func (s Shape) RandomHead(kernel string, r *rand.Rand) []byte {
+	head, _, _ := s.Sizes(kernel)
+	return AppendRandomElements(encodeWords(s[:]), kernel, head-4*len(s), r)
+}
+
 // AppendRandomElements appends size bytes of a kernel that HasShapes: any bytes for matmul.i8, and otherwise floats from -1 to 1.
 func AppendRandomElements(b []byte, kernel string, size int, r *rand.Rand) []byte {
 	end := len(b) + size

@@ -126,6 +126,7 @@ func (n *Node) finishBoot(in *step.Boot, spaces []op.SpaceID) {
 	n.consent.Restore(in.Disk, n.journal, n.compute, n.out)
 	n.bootReplication(in.Disk)
 	n.bootCheckpoints(in.Disk)
+	n.content.RestoreOperands(in.Disk) // open tasks need theirs
 	if schema, _ := op.SchemaOf(op.ComputeTerms); n.cfg.Kernel.Schema >= schema {
 		n.tasks.Restore(in.Disk)
 	}

@@ -47,6 +47,7 @@ func modules() []module.Module {
 		taskapi.Module(),
 		taskapi.PowerModule(),
 		taskapi.OffersModule(),
+		taskapi.OperandsModule(),
 		agents.Module(),
 
 		// Applications.

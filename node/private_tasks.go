@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/api/taskapi"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/goals"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/graphtask"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/tasks"
@@ -44,6 +45,8 @@ type tasksHost struct{ n *Node }
 
 func (h tasksHost) DeviceKey() ed25519.PrivateKey { return h.n.keys.device }
 func (h tasksHost) UserKey() ed25519.PrivateKey   { return h.n.keys.identity }
+
+func (h tasksHost) Content() *content.Store { return h.n.content }
 
 func (h tasksHost) RoleOf(l *journal.Log, identity op.Key) op.Role {
 	return h.n.rights.Role(l, identity)

@@ -63,6 +63,7 @@ func (b *builder) addLimits(t *checkers.Truth, net *netsim.Network) {
 		Pulls:        checkers.PullFigures{Cells: 8192, Rounds: 40},
 		Repair:       repairDelay(spec.Fanout(s.Node), net.MinLatency()),
 		Diameter:     diameter(len(b.layout.hosts)),
+		DiskFlush:    diskProfile(s.Disk).Flush,
 		DiskStrict:   diskProfile(s.Disk).Strict + 50*time.Millisecond,
 		StepCPU:      20 * time.Millisecond,
 		OperationCPU: op.CostVerify + op.CostEnvelope,

@@ -132,7 +132,11 @@ func appendEffect(b []byte, e step.Effect) []byte {
 		}
 		return b
 	case *step.Run:
-		return appendBytes(appendBytes(appendString(binary.AppendUvarint(append(b, codeRun), x.ID), x.Kernel), x.Input), x.Model)
+		b = appendBytes(appendBytes(appendString(binary.AppendUvarint(append(b, pagedCode(codeRun, x.Large)), x.ID), x.Kernel), x.Input), x.Model)
+		if x.Large { // the job's result shows the operand's bytes
+			b = append(binary.AppendUvarint(b, uint64(len(x.Operand))), x.OperandHash[:]...)
+		}
+		return b
 	case *step.Reply:
 		return appendBytes(append(binary.AppendUvarint(append(b, codeReply), x.Request), byte(x.Status)), x.Body)
 	case *step.Note:

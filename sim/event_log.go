@@ -83,8 +83,8 @@ func (l *eventLog) copyInput(in step.Input) step.Input {
 	return nil
 }
 
-// copyEffect copies a pooled effect and everything in it that the process may reuse. Sent bytes, committed bytes and
-// models never change, so they are shared.
+// copyEffect copies a pooled effect and everything in it that the process may reuse. Sent bytes, committed bytes,
+// models and operands never change, so they are shared.
 func (l *eventLog) copyEffect(f step.Effect) step.Effect {
 	switch x := f.(type) {
 	case *step.Send:

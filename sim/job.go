@@ -21,6 +21,17 @@ func jobKey(device, kernel string, input [16]byte) string {
 	return device + "\x00" + kernel + "\x00" + string(input[:])
 }
 
+// hashInput returns the hash of all that a job's result depends on, besides its kernel. It does not trust OperandHash: a host that
+// has the wrong operand must get the wrong result.
+func hashInput(r *step.Run) [16]byte {
+	sum := hashBytes(append(slices.Clip(r.Input), r.Model...)).sum()
+	if !r.Large {
+		return sum
+	}
+	operand := hashBytes(r.Operand).sum()
+	return hashBytes(append(sum[:], operand[:]...)).sum()
+}
+
 // runJob executes a Run effect and converts the job's work to virtual time.
 func (w *World) runJob(id HostID, h *host, r *step.Run) {
 	x := h.ensureExtra()
@@ -33,7 +44,7 @@ func (w *World) runJob(id HostID, h *host, r *step.Run) {
 		w.jobDone(id, h, w.now, attachment{id: r.ID, text: "this host has no runner"})
 		return
 	}
-	input := hashBytes(append(slices.Clip(r.Input), r.Model...)).sum()
+	input := hashInput(r)
 	key := jobKey(name, r.Kernel, input)
 	var j *job
 	w.locked(func() {

@@ -153,6 +153,9 @@ func formatEffect(f step.Effect) string {
 		}
 		return fmt.Sprintf("read %d %q from %q, at most %d records and %d B", x.ID, x.Prefix, x.Start, x.Limit.Records, x.Limit.Bytes)
 	case *step.Run:
+		if len(x.Operand) > 0 {
+			return fmt.Sprintf("run %d %s %s with the operand %x of %d B", x.ID, x.Kernel, formatBytes(x.Input), x.OperandHash[:6], len(x.Operand))
+		}
 		return fmt.Sprintf("run %d %s %s", x.ID, x.Kernel, formatBytes(x.Input))
 	case *step.Reply:
 		return fmt.Sprintf("reply %d %v %s", x.Request, x.Status, formatBytes(x.Body))

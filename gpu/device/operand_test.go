@@ -38,6 +38,11 @@ func agreeWithKeptOperand(t *testing.T, d *GPU, kernel string, shape [3]uint32) 
 	if got, _, err := d.Run(job); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("%s of %v, with the operand kept: the output differs from the Reference's (error: %v)", kernel, shape, err)
 	}
+	for _, each := range []Device{&composite{members: []Device{d}}, NewCPU()} {
+		if got, err := DoWith(each, job.Input, job.Operand); err != nil || !bytes.Equal(got, want) {
+			t.Errorf("%s of %v: DoWith on %s differs from the Reference (error: %v)", kernel, shape, each.Info(), err)
+		}
+	}
 	if got, err := NewCPU().Do(kernel, slices.Concat(job.Input, job.Operand.data)); err != nil || !bytes.Equal(got, want) {
 		t.Errorf("%s of %v: the CPU's output differs from the Reference's (error: %v)", kernel, shape, err)
 	}

@@ -37,6 +37,18 @@ func (h hostFunctions) checkInput(job string, input []byte) string {
 	return ""
 }
 
+// checkLargeInput is checkInput for a large job.
+func (h hostFunctions) checkLargeInput(job string, input, operand []byte, isNew bool) string {
+	check := h.kernels[job].CheckLarge
+	if check == nil {
+		return job + " takes no operand"
+	}
+	if err := check(input, operand, isNew); err != nil {
+		return err.Error()
+	}
+	return ""
+}
+
 // instantiateImports provides the module "lgos". All arguments are addresses, lengths and the like, of type i32.
 func instantiateImports(ctx context.Context, r wazero.Runtime) error {
 	host := r.NewHostModuleBuilder("lgos")
@@ -69,6 +81,10 @@ func instantiateImports(ctx context.Context, r wazero.Runtime) error {
 	add("check_input", 6, 1, func(ctx context.Context, m memory, a []uint64) {
 		why := hostOf(ctx).checkInput(string(m.at(a[0], a[1])), m.at(a[2], a[3]))
 		a[0] = uint64(copy(m.at(a[4], a[5]), why))
+	})
+	add("check_large_input", 9, 1, func(ctx context.Context, m memory, a []uint64) {
+		why := hostOf(ctx).checkLargeInput(string(m.at(a[0], a[1])), m.at(a[2], a[3]), m.at(a[4], a[5]), uint32(a[6]) != 0)
+		a[0] = uint64(copy(m.at(a[7], a[8]), why))
 	})
 	_, err := host.Instantiate(ctx)
 	return err

@@ -71,21 +71,54 @@ func (j *Journal) Cache(name string, value []byte, out *step.Effects) {
 		return
 	}
 	record := slices.Concat(value, cacheChecksum(key, value, out))
-	j.caches.sizes[key] = len(key) + len(record)
-	for i := range j.disk.inFlight {
-		if j.disk.inFlight[i].dropsCache == key { // the new record will outlive that deletion
-			j.disk.inFlight[i].dropsCache = ""
-		}
+	j.putCaches([]step.Record{{Key: key, Value: record}}, out)
+}
+
+// CacheBlocks is Cache for several values that their reader verifies by their hashes, under the names in their keys. They get no
+// checksum, so the disk shares their memory. The reader finds them among the records of a boot, and not through Cached. It reports
+// whether there was room.
+func (j *Journal) CacheBlocks(blocks []step.Record, out *step.Effects) bool {
+	records := make([]step.Record, len(blocks))
+	size := 0
+	for i, b := range blocks {
+		records[i] = step.Record{Key: cachePrefix + b.Key, Value: b.Value}
+		size += len(records[i].Key) + len(b.Value)
 	}
-	j.disk.commit(commit{}, false, []step.Record{{Key: key, Value: record}}, nil, out)
+	if j.caches.full || !j.budget.admitsCache(size, out) {
+		return false
+	}
+	j.putCaches(records, out)
+	return true
+}
+
+func (j *Journal) putCaches(records []step.Record, out *step.Effects) {
+	isPut := map[string]bool{}
+	for _, r := range records {
+		j.caches.sizes[r.Key] = len(r.Key) + len(r.Value)
+		isPut[r.Key] = true
+	}
+	for i := range j.disk.inFlight { // the new records will outlive these deletions
+		c := &j.disk.inFlight[i]
+		c.dropsCache = slices.DeleteFunc(c.dropsCache, func(key string) bool { return isPut[key] })
+	}
+	j.disk.commit(commit{}, false, records, nil, out)
 }
 
 // DropCache deletes the cache of a name, if there is one.
-func (j *Journal) DropCache(name string, out *step.Effects) {
-	key := cachePrefix + name
-	delete(j.caches.found, key)
-	if j.caches.sizes[key] > 0 {
-		j.disk.commit(commit{hint: true, dropsCache: key}, false, nil, []string{key}, out)
+func (j *Journal) DropCache(name string, out *step.Effects) { j.DropCaches([]string{name}, out) }
+
+// DropCaches is DropCache for many names, in one commit.
+func (j *Journal) DropCaches(names []string, out *step.Effects) {
+	var keys []string
+	for _, name := range names {
+		key := cachePrefix + name
+		delete(j.caches.found, key)
+		if j.caches.sizes[key] > 0 {
+			keys = append(keys, key)
+		}
+	}
+	if len(keys) > 0 {
+		j.disk.commit(commit{hint: true, dropsCache: slices.Clone(keys)}, false, nil, keys, out)
 	}
 }
 

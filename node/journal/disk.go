@@ -86,11 +86,11 @@ type commit struct {
 	id          uint64
 	entries     []entryWrite
 	local       *pendingOp
-	doomed      bool   // the journal has seen an earlier commit fail, so this one will abort
-	lastTry     bool   // if it is refused, its local operation fails
-	dropsCaches bool   // it deletes all caches
-	dropsCache  string // the key of the one cache that it deletes
-	hint        bool   // it holds only records of WriteHints, or is known through Track
+	doomed      bool     // the journal has seen an earlier commit fail, so this one will abort
+	lastTry     bool     // if it is refused, its local operation fails
+	dropsCaches bool     // it deletes all caches
+	dropsCache  []string // the keys of the caches that it deletes, if not all
+	hint        bool     // it holds only records of WriteHints, or is known through Track
 	moved       []moved
 	packs       map[uint32]int // for a compaction: disk.packs before it
 	packDeletes int            // number of pack deletions issued up to and including this commit
@@ -335,7 +335,9 @@ func (j *Journal) handleCommitted(in *step.Committed, out *step.Effects) (own []
 	if len(d.unwritten) == 0 || len(c.entries) > 0 && c.id > commitTag|d.failedAt { // a commit issued before the failure proves nothing
 		d.failedAt = 0
 	}
-	delete(j.caches.sizes, c.dropsCache)
+	for _, key := range c.dropsCache {
+		delete(j.caches.sizes, key)
+	}
 	if c.dropsCaches {
 		clear(j.caches.sizes)
 		out.Note(step.NoteCache).Text = step.CacheShed

@@ -85,7 +85,7 @@ func (j *Journal) Scrub(out *step.Effects) (lacksRoom bool) {
 		key := s.caches[0]
 		s.caches = s.caches[1:]
 		s.undo = func() { s.caches = append(s.caches, key) }
-		d.commit(commit{hint: true, dropsCache: key}, false, nil, []string{key}, out)
+		d.commit(commit{hint: true, dropsCache: []string{key}}, false, nil, []string{key}, out)
 	case s.purges:
 		keys := s.damaged
 		s.damaged, s.purges = nil, false

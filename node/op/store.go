@@ -32,6 +32,8 @@ type Store struct {
 	parent  *Store // consulted before decoding but never filled; usually nil
 	scratch []byte // see WithScratch; nil while it is in use
 
+	interned internTable
+
 	verifier Verifier // see VerifyWith; usually nil
 }
 

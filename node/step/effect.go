@@ -62,6 +62,13 @@ type Run struct {
 	Kernel string
 	Input  []byte
 	Model  []byte // the kernel's model file, if it has one
+
+	// Large gives the job the limits of a private task after v0.7, in which a matrix's sides go up to 16,384 and not 1,024.
+	Large bool
+	// Operand, unless it is empty, is the end of a Large job's input. Many jobs have the same one, and its bytes never change.
+	Operand []byte
+	// OperandHash is its SHA-256, by which a driver can avoid copying it again.
+	OperandHash [32]byte
 }
 
 // Fetch is the kernel name of a job that downloads a file from static hosting (VER-2). Its input is the file's SHA-256.
@@ -207,7 +214,7 @@ func (e *Effects) ReadPage(id uint64, prefix, start string, limit Page) {
 	e.List = append(e.List, r)
 }
 
-// Run submits a job. The caller may set its Model before the step returns.
+// Run submits a job. The caller may set its other fields before the step returns.
 func (e *Effects) Run(id uint64, kernel string, input []byte) *Run {
 	r := e.runs.next()
 	*r = Run{ID: id, Kernel: kernel, Input: input}

@@ -11,11 +11,16 @@ type KernelInfo struct {
 	Unstable  bool    // honest devices can disagree beyond any tolerance, so a difference is no evidence
 
 	Check InputCheck `cbor:"-" json:"-"` // nil if only computing the job shows whether its input is valid
+
+	CheckLarge LargeCheck `cbor:"-" json:"-"` // nil unless the job takes an operand
 }
 
 // InputCheck returns the error with which every device would refuse a job's input, or nil. It depends on nothing else, and takes
 // about as long as hashing the input.
 type InputCheck func(input []byte) error
+
+// LargeCheck is InputCheck for a Run that is Large. It reads the elements of the operand only if that is new.
+type LargeCheck func(input, operand []byte, isNew bool) error
 
 // Kinds of jobs.
 const (

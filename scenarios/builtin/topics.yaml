@@ -89,7 +89,7 @@
     second-round, cartel, devices, meddlers, colluding-workers, copied-results, commit-reveal, commit-reveal-crashes, graph-tasks,
     graph-analyses, critical-path-first, embeddings, rare-cheats, cheating-clique, spot-checks, validators, bisection, freivalds, false-evidence,
     freeloaders, lost-gpus, poisoned-models, task-crashes, large-inputs, worker-limits, mixed-tasks, cancelled-tasks, absent-workers,
-    passing-failures, forgotten-tasks, hostile-numbers, tamperers]
+    passing-failures, forgotten-tasks, hostile-numbers, tamperers, kept-weights, crowded-operands]
   portable: [lending, few-lenders, slow-lenders, lent-twice, late-home, lenders-leave, lenders-return, dismissed, lying-workers,
     second-round, devices, meddlers, colluding-workers, copied-results]
   model: [embeddings]

@@ -49,7 +49,7 @@ var abilityTable = []ability{
 	{UpgradeSpaces, "UpgradeSpaces", []string{"upgrade_space"}},
 	{RunAgents, "RunAgents", []string{"run_agent"}},
 	{UsePrivateTasks, "UsePrivateTasks", []string{
-		"run_task", "cancel_task", "task_status", "set_terms", "power_status", "compute_status",
+		"run_task", "cancel_task", "task_status", "set_terms", "power_status", "compute_status", "add_operand", "remove_operand",
 		analyzeReach, analyzeComponents, analyzeRanks, analyzeDependencies, analyzeTaskGroups, analyzePriorities,
 	}},
 }

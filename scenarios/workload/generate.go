@@ -279,6 +279,7 @@ func (t *Tasks) Generate(r *needs.Run) {
 	if r.Version >= 5 {
 		t.generateTerms(r)
 	}
+	t.sometimesLarge(r)
 }
 
 // generateTerms sometimes gives the tasks less time, fewer attempts or another share of audits.

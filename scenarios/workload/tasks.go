@@ -17,14 +17,16 @@ import (
 // publish their terms in the first 3 s. Tasks arrive from 6 s until 4 s before the end. After a restart, a requester asks
 // for the status of its tasks. Inputs are generated from a seed during the run, and differ from each other.
 type Tasks struct {
-	Workers    []string `yaml:"workers,omitempty"`    // groups whose users consent and publish terms; may be empty if another tasks workload names them
-	Validators []string `yaml:"validators,omitempty"` // groups that offer to referee, which counts only for admins and owners
-	Requesters []string `yaml:"requesters"`           // groups that run tasks
-	Tasks      int      `yaml:"tasks"`                // total number of tasks
-	Burst      int      `yaml:"burst,omitempty"`      // tasks that a requester submits within a few milliseconds; 0 means 1
-	Size       int      `yaml:"size,omitempty"`       // size of an input, in the compute kernel's own unit; 0 means 16
-	Shape      string   `yaml:"shape,omitempty"`      // instead of size, the sides of every task, as in 32x768x3072: m, k and n of a matrix product, or n, dim and k of cosine.topk
-	Kernels    []string `yaml:"kernels,omitempty"`    // jobs, or analyses such as analyze_ranks, of which each task takes one at random; empty means all built-in compute kernels that can run the steps, or matmul.i8 under freivalds, or else matmul.f32 if there is a shape
+	Workers    []string `yaml:"workers,omitempty"`     // groups whose users consent and publish terms; may be empty if another tasks workload names them
+	Validators []string `yaml:"validators,omitempty"`  // groups that offer to referee, which counts only for admins and owners
+	Requesters []string `yaml:"requesters"`            // groups that run tasks
+	Tasks      int      `yaml:"tasks"`                 // total number of tasks
+	ForWorkers int      `yaml:"for_workers,omitempty"` // number of workers that tasks is meant for; with fewer, as under --nodes, the tasks shrink in proportion. 0 means that they never do
+	Burst      int      `yaml:"burst,omitempty"`       // tasks that a requester submits within a few milliseconds; 0 means 1
+	Size       int      `yaml:"size,omitempty"`        // size of an input, in the compute kernel's own unit; 0 means 16
+	Shape      string   `yaml:"shape,omitempty"`       // instead of size, the sides of every task, as in 32x768x3072: m, k and n of a matrix product, or n, dim and k of cosine.topk
+	Operands   int      `yaml:"operands,omitempty"`    // with shape, the number of kept operands, such as a layer's weights, that all requesters share; each task names one at random. 0 means that each input holds its own
+	Kernels    []string `yaml:"kernels,omitempty"`     // jobs, or analyses such as analyze_ranks, of which each task takes one at random; empty means all built-in compute kernels that can run the steps, or matmul.i8 under freivalds, or else matmul.f32 if there is a shape
 
 	Verify     []string      `yaml:"verify,omitempty"`     // strategies, of which each task takes one at random: quorum, adaptive, spot-check, validator, bisection, or freivalds for matmul.i8; empty means quorum
 	Quorum     int           `yaml:"quorum,omitempty"`     // agreeing results that the quorum strategy needs; 0 means 2
@@ -48,6 +50,8 @@ type Tasks struct {
 	Kinds    []string        `yaml:"kinds,omitempty"`    // kinds of jobs that workers allow: kernel, inference, query, index, view or agent; empty means all
 	Withdraw float64         `yaml:"withdraw,omitempty"` // fraction of workers that withdraw consent in the second half of the run; some give it again
 	Once     bool            `yaml:"once,omitempty"`     // users do not repeat their consent and terms after a restart
+
+	OperandBytes *uint64 `yaml:"operand_bytes,omitempty" unit:"bytes"` // limit on the operands that a worker keeps, up to 1 GiB; absent means 128 MiB
 
 	Optional bool `yaml:"optional,omitempty"` // leave the workload out if no requester runs node release 3, as under --set kernel=2
 
@@ -79,6 +83,9 @@ func (*Tasks) abilities(args) Abilities { return UsePrivateTasks }
 func (t *Tasks) optional() (bool, []string) { return t.Optional, t.Requesters }
 
 func (t *Tasks) needs() (string, uint8) {
+	if t.Operands > 0 {
+		return "kept operands", 6
+	}
 	if t.Linked > 0 || slices.ContainsFunc(t.Kernels, isAnalysis) {
 		return "analyses and tasks for Goals", 5
 	}
@@ -121,7 +128,7 @@ func sizeOption(all []Spec) Option {
 		for i, s := range all {
 			if t, ok := s.(*Tasks); ok {
 				sized := *t
-				sized.Size, sized.Shape = size, ""
+				sized.Size, sized.Shape, sized.Operands = size, "", 0
 				all[i] = &sized
 			}
 		}
@@ -131,7 +138,8 @@ func sizeOption(all []Spec) Option {
 
 func (t *Tasks) Deeds() (int, error) {
 	return t.Tasks, cmp.Or(checkRange("tasks", t.Tasks, maxPrivateTasks), checkRange("burst", t.Burst, maxPrivateTasks),
-		checkRange("size", t.Size, maxInputSize), t.checkShape(), t.checkRequest(), t.checkTerms())
+		checkRange("for_workers", t.ForWorkers, maxPrivateTasks), checkRange("size", t.Size, maxInputSize),
+		t.checkShape(), t.checkOperands(), t.checkRequest(), t.checkTerms())
 }
 
 // Claims implements Claimer.
@@ -174,10 +182,10 @@ func (t *Tasks) requesterScripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		times  []time.Duration
 	}
 	var all []requester
-	kernels := t.kernels()
+	kernels, operands := t.kernels(), t.operandSource(r)
 	for _, s := range seats {
 		for _, space := range s.Spaces {
-			source, err := newTaskSource(env.Kernels, r.Uint64(), kernels, cmp.Or(t.Size, 16), t.Shape)
+			source, err := newTaskSource(env.Kernels, r.Uint64(), kernels, cmp.Or(t.Size, 16), t.Shape, operands)
 			if err != nil {
 				return nil, err
 			}
@@ -188,7 +196,11 @@ func (t *Tasks) requesterScripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 	span := max(env.Duration-taskFreeTail-first, (env.Duration-first)/4, 1)
 	var q *requester
 	var at time.Duration
-	for n := range t.Tasks {
+	count, err := t.countIn(env)
+	if err != nil {
+		return nil, err
+	}
+	for n := range count {
 		if err := env.poll(n); err != nil {
 			return nil, err
 		}
@@ -208,6 +220,18 @@ func (t *Tasks) requesterScripts(env *Env, r *rand.Rand) ([]sim.Script, error) {
 		}
 	}
 	return scripts, nil
+}
+
+// countIn returns the number of tasks in a run.
+func (t *Tasks) countIn(env *Env) (int, error) {
+	if t.ForWorkers == 0 {
+		return t.Tasks, nil
+	}
+	workers, err := env.hostsWithDevices("workers", t.Workers)
+	if err == nil && len(workers) == 0 {
+		err = fmt.Errorf("workers: name the groups that for_workers counts")
+	}
+	return max(int(int64(t.Tasks)*int64(min(len(workers), t.ForWorkers))/int64(t.ForWorkers)), 1), err
 }
 
 // timeOfNewInput returns the first millisecond from at on for which the source generates an input that no task of the run

@@ -37,12 +37,13 @@ type taskSource struct {
 	seed       uint64
 	size       int
 	shape      string // if it is not empty, it replaces size
+	operands   operandSource
 	names      []string
 	generators []inputGenerator // parallel to names
 }
 
-func newTaskSource(kernels *gpu.Set, seed uint64, names []string, size int, shape string) (_ taskSource, err error) {
-	s := taskSource{seed: seed, size: size, shape: shape, names: names}
+func newTaskSource(kernels *gpu.Set, seed uint64, names []string, size int, shape string, operands operandSource) (_ taskSource, err error) {
+	s := taskSource{seed: seed, size: size, shape: shape, operands: operands, names: names}
 	if len(names) == 0 {
 		return s, fmt.Errorf("kernels: name at least one")
 	}
@@ -50,7 +51,7 @@ func newTaskSource(kernels *gpu.Set, seed uint64, names []string, size int, shap
 	for _, name := range names {
 		generate := table[name]
 		if shape != "" {
-			if generate, err = shapedGenerator(name, shape); err != nil {
+			if generate, err = shapedGenerator(name, shape, operands.count > 0); err != nil {
 				return s, err
 			}
 		}
@@ -80,6 +81,7 @@ func (s *taskSource) args() []sim.Arg {
 		{Name: "size", Value: strconv.Itoa(s.size)},
 	}
 	list.addWords("shape", s.shape)
+	s.operands.addTo(&list)
 	return list
 }
 
@@ -95,7 +97,11 @@ func parseTaskSource(a args) (taskSource, error) {
 	if err != nil {
 		return taskSource{}, err
 	}
-	return newTaskSource(a.kernels, seed, strings.Fields(a.text("kernels")), size, a.text("shape"))
+	operands, err := parseOperandSource(a)
+	if err != nil {
+		return taskSource{}, err
+	}
+	return newTaskSource(a.kernels, seed, strings.Fields(a.text("kernels")), size, a.text("shape"), operands)
 }
 
 // kernels returns the names of the workload's jobs.

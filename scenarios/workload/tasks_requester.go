@@ -121,6 +121,7 @@ type requesterClient struct {
 	watched   map[uint64]*requestedTask // by request, in this boot
 	cancels   []*requestedTask          // waiting for their cancelAt
 	graph     graphTasks
+	added     map[operandName]*addedOperand
 }
 
 type requestedTask struct {
@@ -129,10 +130,14 @@ type requestedTask struct {
 	cancelAfter time.Duration // from "pending"; 0 means never
 	cancelAt    time.Duration
 	counted     bool // in tasksDone
+
+	operand  *addedOperand    // nil if it names none
+	resubmit func(*sim.Hands) // until its first reply
 }
 
 func newRequesterClient(u user, a args) (_ sim.Person, err error) {
 	c := &requesterClient{user: u, verify: strings.Fields(a.text("verify")), watched: map[uint64]*requestedTask{}}
+	c.added = map[operandName]*addedOperand{}
 	if c.source, err = parseTaskSource(a); err != nil {
 		return nil, err
 	}
@@ -223,6 +228,11 @@ func (c *requesterClient) submit(h *sim.Hands, at time.Duration) {
 		}
 	}
 	c.link(h, fields, r, func() {
+		if count := c.source.operands.count; count > 0 {
+			fields["input"] = input
+			c.runWithOperand(h, t, operandName{name, r.IntN(count)}, fields)
+			return
+		}
 		if isAnalysis(name) {
 			c.completeAnalysis(h, name, input, fields, r, send)
 			return
@@ -259,11 +269,14 @@ func (c *requesterClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 		return
 	}
 	if r.Status == step.Denied {
-		t.state = "ended"
 		delete(c.watched, r.Request)
-		h.Count(denialCount(body.Code), 1)
+		if !c.resubmits(h, t, body.Code) {
+			t.state = "ended"
+			h.Count(denialCount(body.Code), 1)
+		}
 		return
 	}
+	t.resubmit = nil
 	if t.id == nil {
 		t.id = body.Task
 		c.tasks = append(c.tasks, t)

@@ -20,15 +20,15 @@ func (t *Tasks) checkShape() error {
 		return errors.New("shape: it replaces size; give only one of them")
 	}
 	for _, kernel := range t.kernels() {
-		if _, err := shapedGenerator(kernel, t.Shape); err != nil {
+		if _, err := shapedGenerator(kernel, t.Shape, t.Operands > 0); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// shapedGenerator returns the generator of a kernel's inputs of one shape, if a task can have that.
-func shapedGenerator(kernel, text string) (inputGenerator, error) {
+// shapedGenerator returns the generator of a kernel's inputs of one shape, if a task can have that. They may leave their operand out.
+func shapedGenerator(kernel, text string, isOperandKept bool) (inputGenerator, error) {
 	shape, err := gpu.ParseShape(text)
 	if err != nil {
 		return nil, fmt.Errorf("shape: %w", err)
@@ -40,11 +40,19 @@ func shapedGenerator(kernel, text string) (inputGenerator, error) {
 		return nil, fmt.Errorf("shape: %w", err)
 	}
 	head, operand, output := shape.Sizes(kernel)
+	if isOperandKept {
+		operand = 0
+	}
 	switch {
+	case head+operand > maxTaskBytes && head <= maxTaskBytes:
+		return nil, fmt.Errorf("shape: an input of %s would have %d bytes, and a task's may have %d (8 MiB); add operands: 1", kernel, head+operand, maxTaskBytes)
 	case head+operand > maxTaskBytes:
 		return nil, fmt.Errorf("shape: an input of %s would have %d bytes, and a task's may have %d (8 MiB)", kernel, head+operand, maxTaskBytes)
 	case output > maxTaskBytes:
 		return nil, fmt.Errorf("shape: an output of %s would have %d bytes, and a task's may have %d (8 MiB)", kernel, output, maxTaskBytes)
+	}
+	if isOperandKept {
+		return func(r *rand.Rand, _ int) []byte { return shape.RandomHead(kernel, r) }, nil
 	}
 	return func(r *rand.Rand, _ int) []byte { return shape.Random(kernel, r) }, nil
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestEveryTaskHasTheShape(t *testing.T) {
-	source, err := newTaskSource(nil, 1, []string{gpu.MatMul, gpu.MatMulInt8, gpu.CosineTopK}, 16, "7x5x3")
+	source, err := newTaskSource(nil, 1, []string{gpu.MatMul, gpu.MatMulInt8, gpu.CosineTopK}, 16, "7x5x3", operandSource{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,11 +3,14 @@ package workload
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/fxamacker/cbor/v2"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -107,6 +110,9 @@ func (t *Tasks) termsArgs() (list argList) {
 		list.addWords("hours", fmt.Sprint(int(t.Hours[0]/time.Second), int(t.Hours[1]/time.Second)))
 	}
 	list.addWords("kinds", t.Kinds...)
+	if t.OperandBytes != nil {
+		list.addWords("operand_bytes", fmt.Sprint(*t.OperandBytes))
+	}
 	return list
 }
 
@@ -116,12 +122,13 @@ type workerClient struct {
 	user
 	terms     map[string]any
 	on, once  bool
-	published bool // it has requested set_terms and need not repeat that
+	published bool   // it has requested set_terms and need not repeat that
+	reducedIn uint32 // the boot in which it has last left out operand_bytes
 }
 
 func newWorkerClient(u user, a args) (_ sim.Person, err error) {
 	c := &workerClient{user: u, once: a.text("once") == "yes"}
-	if c.terms, err = a.countFields("share", "battery"); err != nil {
+	if c.terms, err = a.countFields("share", "battery", "operand_bytes"); err != nil {
 		return nil, err
 	}
 	hours, err := a.counts("hours")
@@ -160,7 +167,22 @@ func (c *workerClient) sendConsent(h *sim.Hands) {
 	}
 }
 
-func (c *workerClient) See(_ step.Now, r *step.Reply, _ *sim.Hands) { c.answered(r) }
+// See repeats the terms without a limit on operands, if the node has denied them: builds up to v0.7 do not know that field.
+func (c *workerClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
+	isDenied := c.answered(r) == "set_terms" && r.Status == step.Denied
+	if !isDenied || c.terms["operand_bytes"] == nil || c.reducedIn == h.Life() {
+		return
+	}
+	var denial struct {
+		Code step.DenialCode `cbor:"code"`
+	}
+	if cbor.Unmarshal(r.Body, &denial) == nil && denial.Code == step.DenyInvalid {
+		c.reducedIn = h.Life()
+		terms := maps.Clone(c.terms)
+		delete(terms, "operand_bytes")
+		c.ask(h, "set_terms", terms)
+	}
+}
 
 // powerClient reports a random power status after each boot and at each scheduled time. The last status is "charging",
 // so that the remaining tasks can finish.

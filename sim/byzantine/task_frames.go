@@ -22,6 +22,9 @@ type taskJob struct {
 	Input []byte `cbor:"input"`
 	Size  uint64 `cbor:"size"`
 	Steps uint64 `cbor:"steps,omitempty"`
+
+	IsLarge bool   `cbor:"large,omitempty"`
+	Operand []byte `cbor:"operand,omitempty"` // its hash
 }
 
 // key returns a text that is equal for equal jobs.

@@ -187,7 +187,7 @@ func copyEffect(e step.Effect, out *step.Effects) {
 	case *step.Read:
 		out.ReadPage(e.ID, e.Prefix, e.Start, e.Limit)
 	case *step.Run:
-		out.Run(e.ID, e.Kernel, e.Input).Model = e.Model
+		*out.Run(e.ID, e.Kernel, e.Input) = *e
 	case *step.Reply:
 		out.Reply(e.Request, e.Status, e.Body)
 	case *step.Note:

@@ -19,7 +19,7 @@ func (r *Runner) doCustom(k gpu.Kernel, job *step.Run) (out []byte, work uint64,
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
 		return nil, 0, true, err
 	}
-	res := r.entry(job)
+	res := r.entry(keyOf(job))
 	res.once.Do(func() {
 		res.out, _, res.err = k.Reference(job.Input)
 		if res.err != nil {

@@ -40,7 +40,7 @@ func (f *Fused) Do(job *step.Run) (out []byte, work uint64, exact bool, err erro
 		return out, work, exact, err
 	}
 	info := f.kernels[job.Kernel]
-	if f.asTab && !mayRound(info, job.Input) {
+	if f.asTab && !job.Large && !mayRound(info, job.Input) {
 		return out, work, exact, nil
 	}
 	switch info.Compare {
@@ -73,7 +73,9 @@ func (f *Fused) withRunnersUp(job *step.Run, best []byte) []byte {
 	}
 	le, input := binary.LittleEndian, slices.Clone(job.Input)
 	le.PutUint32(input[topKHeader:], min(le.Uint32(input[topKHeader:])+runnersUp, le.Uint32(input)))
-	if more, _, _, err := f.runner.Do(&step.Run{Kernel: job.Kernel, Input: input}); err == nil {
+	wider := *job
+	wider.Input = input
+	if more, _, _, err := f.runner.Do(&wider); err == nil {
 		return more
 	}
 	return best // k is at its limit

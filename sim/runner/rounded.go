@@ -1,6 +1,8 @@
 package runner
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -21,7 +23,7 @@ type Rounded struct {
 func (r Rounded) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
 	out, work, exact, err = r.Doer.Do(job)
 	if err == nil && job.Kernel == gpu.MatMul {
-		out, err = gpu.RoundedProduct(r.Rounding, job.Input)
+		out, err = gpu.RoundedProduct(r.Rounding, slices.Concat(job.Input, job.Operand))
 	}
 	return out, work, exact, err
 }

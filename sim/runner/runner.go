@@ -33,6 +33,8 @@ type Runner struct {
 	Hosting AgentHosting
 	// Kernels has the Custom kernels, which the device must know too. It may be set before the first job.
 	Kernels *gpu.Set
+	// Operands keeps the operands of jobs. Runners that follow each other may share it.
+	Operands *Operands
 
 	device   device.Device
 	fallback device.Device // runs the jobs on which device fails
@@ -49,15 +51,16 @@ type Runner struct {
 // jobKey stands for a job without a copy of its input, which would take longer than a GPU needs for most jobs. The seeds of
 // the two hashes are secret, so no input can be made to collide, and two collide by chance at odds of about 2^-128.
 type jobKey struct {
-	kernel string
-	length int
-	hashes [2]uint64
+	kernel  string
+	length  int
+	hashes  [2]uint64
+	operand uint64 // see keptOperand; 0 if it has none
 }
 
 var keySeeds = [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()}
 
 func keyOf(job *step.Run) jobKey {
-	return jobKey{job.Kernel, len(job.Input), [2]uint64{maphash.Bytes(keySeeds[0], job.Input), maphash.Bytes(keySeeds[1], job.Input)}}
+	return jobKey{job.Kernel, len(job.Input), [2]uint64{maphash.Bytes(keySeeds[0], job.Input), maphash.Bytes(keySeeds[1], job.Input)}, 0}
 }
 
 // result is a cache entry. The first caller of once computes it.
@@ -79,12 +82,15 @@ type Stats struct {
 
 // New returns a runner that uses d. The caller remains responsible for closing d.
 func New(d device.Device) *Runner {
-	return &Runner{Infer: infer, device: d, fallback: device.NewCPU(), limit: MaxRemembered, cache: map[jobKey]*result{}}
+	return &Runner{Infer: infer, Operands: new(Operands), device: d, fallback: device.NewCPU(), limit: MaxRemembered, cache: map[jobKey]*result{}}
 }
 
 // Do computes a job. An error means invalid input, is the same on every device, and comes with zero work, unless Err
 // reports it too. The output is shared and must not be modified.
 func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err error) {
+	if job.Large {
+		return r.doLarge(job)
+	}
 	if job.Kernel == step.Fetch {
 		out, work, err = r.fetch(job.Input)
 		return out, work, true, err
@@ -121,10 +127,10 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
 		return nil, 0, true, err
 	}
-	res := r.entry(job)
+	res := r.entry(keyOf(job))
 	rounds := k.Floats && r.device.Info().IsInexact(k.Name)
 	isRounded := rounds && MayRound(k, job.Input)
-	res.once.Do(func() { res.out, res.err = r.compute(k, job.Input, rounds && !isRounded) })
+	res.once.Do(func() { res.out, res.err = r.compute(k, job.Input, nil, rounds && !isRounded) })
 	if _, isInvalid := errors.AsType[*gpu.InputError](res.err); isInvalid {
 		r.count(func(s *Stats) { s.Refused++ })
 		return nil, 0, true, res.err
@@ -133,8 +139,7 @@ func (r *Runner) Do(job *step.Run) (out []byte, work uint64, exact bool, err err
 }
 
 // entry returns a job's cache entry, creating it if necessary.
-func (r *Runner) entry(job *step.Run) *result {
-	key := keyOf(job)
+func (r *Runner) entry(key jobKey) *result {
 	r.lock.Lock()
 	defer r.lock.Unlock()
 	r.stats.Asked++
@@ -159,8 +164,8 @@ func (r *Runner) entry(job *step.Run) *result {
 func entrySize(key jobKey) int { return 2*key.length + 200 }
 
 // compute runs a job on the device and falls back to the CPU, so that a GPU failure cannot change the simulation. It also
-// falls back if the device's rounding is unfit for the job.
-func (r *Runner) compute(k gpu.Kernel, input []byte, unfit bool) ([]byte, error) {
+// falls back if the device's rounding is unfit for the job. The operand may be nil; a job with one must be valid.
+func (r *Runner) compute(k gpu.Kernel, input []byte, operand *device.Operand, unfit bool) ([]byte, error) {
 	kernel := k.Name
 	var deviceErr error
 	switch {
@@ -169,17 +174,17 @@ func (r *Runner) compute(k gpu.Kernel, input []byte, unfit bool) ([]byte, error)
 	case unfit:
 		deviceErr = fmt.Errorf("%s rounds differently, and this job of %s must be exact", r.device.Info(), kernel)
 	default:
-		out, err := r.device.Do(kernel, input)
+		out, err := doOn(r.device, kernel, input, operand)
 		if err == nil {
 			return out, nil
 		}
 		deviceErr = err
 	}
-	if _, invalid := k.Work(input); invalid != nil { // its text enters the digest, so no device has a say in it
+	if _, invalid := k.Work(input); invalid != nil && operand == nil { // its text enters the digest, so no device has a say in it
 		return nil, invalid
 	}
 	r.countFallback(deviceErr)
-	return r.fallback.Do(kernel, input)
+	return doOn(r.fallback, kernel, input, operand)
 }
 
 func (r *Runner) countFallback(deviceErr error) {

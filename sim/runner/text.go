@@ -24,7 +24,7 @@ func (r *Runner) doText(job *step.Run) (out []byte, work uint64, exact bool, err
 		r.count(func(s *Stats) { s.Asked++; s.Refused++ })
 		return nil, 0, true, err
 	}
-	res := r.entry(job)
+	res := r.entry(keyOf(job))
 	res.once.Do(func() {
 		if res.err = r.Err(); res.err != nil { // do not repeat a download that has failed
 			return

@@ -207,7 +207,7 @@ func (c *Checker) checkJobLimit(e *sim.Event, task decode.Key) {
 }
 
 // Sample implements sim.Checker.
-func (c *Checker) Sample(time.Duration, sim.View) {}
+func (c *Checker) Sample(at time.Duration, view sim.View) { c.private.checkOperandLimits(at, view) }
 
 // Verdict implements sim.Checker.
 func (c *Checker) Verdict(end sim.End) sim.Verdict {

@@ -19,6 +19,7 @@ import (
 type privateTasks struct {
 	*Checker
 	p privateProperties
+	operandState
 
 	hosts       []taskHost // by host
 	tasks       map[decode.Key]*task
@@ -62,6 +63,7 @@ type privateTasks struct {
 // taskHost is one honest host as a requester and as a worker.
 type taskHost struct {
 	thisBoot
+	operandHost
 	up     bool
 	life   uint32
 	limits *truth.Limits                  // of the build of its last boot
@@ -100,6 +102,8 @@ type thisBoot struct {
 	loaded     int                    // attempts that are open at workers
 	crowdedAt  time.Duration          // when these were last so many that no new task may have been started
 	unloadedAt time.Duration          // when one of them last ended
+
+	operandAttempts map[sim.HostID][]*attempt // by worker: those with an operand that may be open
 
 	transfers     map[transferKey]uint64 // how many bytes of an unfinished transfer have arrived
 	manyTransfers bool                   // it may have given up some of these for others
@@ -148,6 +152,8 @@ func (v *privateTasks) observeLink(e *sim.Event, ended []*model.Conn) {
 		}
 		if decode.IsTaskFrame(in.Bytes) {
 			v.onFrame(e, in.Conn, in.Bytes)
+		} else if len(v.pieces) > 0 {
+			v.onChunkFrame(e, in.Conn, in.Bytes)
 		}
 	case sim.OnSend:
 		out := e.Effect.(*step.Send)
@@ -155,6 +161,8 @@ func (v *privateTasks) observeLink(e *sim.Event, ended []*model.Conn) {
 		if decode.IsTaskFrame(out.Bytes) {
 			v.timing.privateBytes += size
 			v.onFrame(e, out.Conn, out.Bytes)
+		} else if len(v.pieces) > 0 {
+			v.onChunkFrame(e, out.Conn, out.Bytes)
 		}
 		v.noteSentAddresses(e, out.Bytes)
 		v.spendCredit(e, out.Conn, size)
@@ -187,6 +195,7 @@ func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 		return
 	}
 	v.checkNotIdle(e.Host, e.Key.At)
+	v.notePiece(e, h, s, m)
 	v.timeFrame(e, h, peer, m)
 	v.countFrame(e, conn, peer, m)
 	if e.Kind == sim.OnSend {
@@ -234,6 +243,7 @@ func (v *privateTasks) onRestart(e *sim.Event, h *taskHost) {
 	}
 	v.checkNotIdle(e.Host, e.Key.At)
 	t := v.History.Truth.Host(e.Host)
+	v.onOperandsRestart(e, h)
 	h.thisBoot = thisBoot{}
 	if e.Kind == sim.OnBoot {
 		h.limits = v.History.Truth.LimitsIn(e.Host, e.Life)
@@ -292,6 +302,8 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	v.reportTiming()
 	v.checkRequesterRights()
 	v.checkSealedSends()
+	v.checkOperandsSealed(end)
+	v.checkOperandLimits(end.At, end.View)
 	v.checkRefusals()
 	for host := range v.hosts {
 		v.checkNotIdle(sim.HostID(host), end.At)
@@ -360,6 +372,7 @@ func (v *privateTasks) finish(end sim.End) (tasks int, summary string) {
 	v.Metric("tasks revisited", float64(revisited), "")
 	v.Metric("bisection rounds", float64(v.mostRounds), "")
 	v.Metric("referee share", 100*v.refereeShare, "%")
+	v.addOperandMetrics()
 	return len(v.order), report.Counts(settled, "of "+report.Counts(len(v.order), "private tasks settled"),
 		standing, "wrong results standing", len(convicted), "workers convicted")
 }

@@ -71,6 +71,10 @@ func (v *privateTasks) onEvidenceApplied(e *sim.Event, h *taskHost, o *model.Ope
 		return
 	}
 	own := o.Host == e.Host && o.Signer == user && !v.History.MayHaveLostDisk(e.Host, o.At)
+	if x.Claim.Job.IsLarge && !own && !v.History.RunsLargeTasks(e.Host, e.Life) {
+		v.p.evidenceBinds.Skip("not covered: the host's release cannot verify a claim about a large task")
+		return
+	}
 	provable := v.kernelInfo(x.Claim.Job.Name).Compare == step.CompareExact || x.Claim.Size != x.Ruling.Size
 	if len(x.Outputs) == 2 {
 		provable = !v.outputsAgree(x)

@@ -15,7 +15,7 @@ func (v *privateTasks) falseIndex(t *task, job jobID, output []byte) string {
 	if job.name != gpu.CosineTopK || len(output)%8 != 0 {
 		return ""
 	}
-	in, err := gpu.DecodeCosineTopK(v.inputs[job.input])
+	in, err := gpu.DeviceLimits.DecodeCosineTopK(v.wholeInput(job))
 	if err != nil {
 		return ""
 	}

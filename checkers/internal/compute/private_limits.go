@@ -166,6 +166,7 @@ func (v *privateTasks) onRun(e *sim.Event, h *taskHost, run *step.Run) {
 	if put(&h.jobs, run.ID, j); private {
 		v.countStep(e, j)
 		v.checkModel(e, run)
+		v.checkOperandOfRun(e, h, j, run)
 	}
 }
 

@@ -53,7 +53,7 @@ func (v *privateTasks) attended(t *task, since time.Duration) bool {
 
 // lostByRollback reports whether a requester has gone back to a release that cannot run a task.
 func (v *privateTasks) lostByRollback(t *task) bool {
-	return v.History.LostTasksByRollback(t.host, t.space, t.at) || v.lacksStrategy(t)
+	return v.History.LostTasksByRollback(t.host, t.space, t.at) || v.lacksStrategy(t) || v.lacksLargeTasks(t)
 }
 
 // absenceExcuse returns why a task was not attended since a time, or nil if it was.
@@ -183,7 +183,8 @@ func (v *privateTasks) checkDenial(h *taskHost, t *task, r *model.Request, code 
 }
 
 func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
-	return v.History.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t) || v.lacksStrategy(t)
+	isTooNew := v.lacksStrategy(t) || v.lacksLargeTasks(t)
+	return v.History.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t) || isTooNew
 }
 
 // goesWithErasure reports whether a requester may have forgotten a task, because it has erased text since.
@@ -302,6 +303,8 @@ func (v *privateTasks) checkFailure(e *sim.Event, h *taskHost, t *task) {
 		if p.Check(); !t.cancelled {
 			p.Fail(at, "host %d cancelled task %s, which its user had not asked for", t.host, t)
 		}
+	case t.code == step.DenyNotFound && t.job.hasOperand():
+		v.checkOperandLoss(t, at, now)
 	case t.code != step.DenyDeadline && t.code != step.DenyNoQuorum:
 		wasRefused := t.code == step.DenyStorage && v.History.CommitRefusedAt[t.host].At >= t.at
 		p.FailUnless(v.excuse.diskFault.If(wasRefused), at, "host %d ended task %s with code %q", t.host, t, t.code)
@@ -331,6 +334,9 @@ func (v *privateTasks) offers(host sim.HostID, t *task, since time.Duration) boo
 	if v.eitherRetired(host, t.host, since) {
 		return false
 	}
+	if t.job.isLarge && !(v.History.RunsLargeTasks(host, h.life) && t.isLargeEnough(list[0])) {
+		return false
+	}
 	return unlimited(list[0]) && list[0].AllowsKind(t.info.Kind) && v.History.Truth.Host(host).Device != ""
 }
 
@@ -347,7 +353,7 @@ func (v *privateTasks) checkRetriesUsed(t *task, at report.Violation, now time.D
 		idle := len(w.jobs) == 0 && w.activeAt < a.at+t.lease()/2 && t.lease() > 4*v.crossing(t.host, a.peer)+2*slack
 		if a.peer == 0 || len(a.results) > 0 || !a.delivered || v.History.Truth.Disturbed(a.at-v.History.Truth.Net.DownMax, now) ||
 			!v.willing(a.peer, t, a.at) || model.IsGraphKind(t.info.Kind) ||
-			a.declined == "" && (!idle || len(v.inputs[a.job.input]) > chunkBytes || t.isAnalysis() && v.inputs[a.job.input] == nil) {
+			a.declined == "" && (!idle || len(v.inputs[a.job.input]) > chunkBytes || a.job.hasOperand() || t.isAnalysis() && v.inputs[a.job.input] == nil) {
 			excused++
 		}
 	}

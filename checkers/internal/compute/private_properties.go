@@ -4,6 +4,8 @@ import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 
 // privateProperties are what the compute checker verifies of private tasks (TASK-1 to TASK-5; I23 to I25).
 type privateProperties struct {
+	operands operandProperties
+
 	correctResult, refereedResult, signedSupport, wrongRate, auditRate, warmUp, fairLottery *report.Property
 	disputeRefereed, cheaterConvicted, noFalseConviction, evidencePublished, evidenceBinds  *report.Property
 	convictedNotDrawn, resultsRevisited, eligibleWorker, freshProbe                         *report.Property
@@ -112,5 +114,6 @@ func declarePrivateProperties(t *report.Table, x excuses) privateProperties {
 			"The referee of a bisection computes one step."),
 		transferResumes: t.Conformance("task-transfer-resumes",
 			"An interrupted transfer of an input or output repeats at most one window of what had arrived.", x.atLimit, x.repeatedInput),
+		operands: declareOperandProperties(t, x),
 	}
 }

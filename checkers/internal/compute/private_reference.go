@@ -32,6 +32,8 @@ func (v *privateTasks) expected(s *model.Space, job jobID) reference {
 	state, known := v.inputs[job.input]
 	switch {
 	case !known:
+	case job.isLarge:
+		r.out, r.err = v.largeReference(job)
 	case model.IsGraphKind(v.kernelInfo(job.name).Kind):
 		r.out, known = v.graphReference(s, job.name, state)
 	default:

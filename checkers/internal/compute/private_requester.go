@@ -31,6 +31,7 @@ type task struct {
 	at      time.Duration
 
 	testedUntil time.Duration // when its latest test ends; the events of a step bear the time at which that begins
+	operandSize int           // 0 if it has none
 
 	repin    *repin // the latest in this boot of its requester, or nil
 	jobRepin *repin // the one from which job stems, or nil
@@ -128,10 +129,13 @@ type jobID struct {
 	name  string
 	input decode.Key
 	steps int
+
+	isLarge bool
+	operand decode.Key // zero if it has none
 }
 
 func jobOf(j *decode.TaskJob) jobID {
-	return jobID{j.Name, decode.ToKey(j.Input), int(min(max(j.Steps, 1), 1<<20))}
+	return jobID{j.Name, decode.ToKey(j.Input), int(min(max(j.Steps, 1), 1<<20)), j.IsLarge, decode.ToKey(j.Operand)}
 }
 
 func (t *task) String() string { return decode.ShortID(t.id) }
@@ -239,19 +243,20 @@ func (v *privateTasks) onSubmitted(e *sim.Event, h *taskHost, n *step.Note) {
 		t.request, t.watcher = r, r
 		put(&h.watched, r.ID, t)
 		h.attachInquiry(t)
-		if spec, ok := v.History.TaskSpecOf(r.Body); ok {
+		if spec, ok := v.History.TaskSpecIn(r); ok {
 			if t.isAnalysis() {
 				t.inquiry.analysis.Complete(&spec, apps.As[apps.Values](r.Body))
 			}
 			t.spec, t.info = &spec, v.kernelInfo(spec.Name)
 			if !t.readsGraph() { // else the node makes or changes the input
-				t.job = jobID{spec.Name, sha256.Sum256(spec.Input), spec.Steps}
+				t.job = jobID{spec.Name, sha256.Sum256(spec.Input), spec.Steps, spec.IsLarge, decode.ToKey(spec.Operand)}
 				if _, seen := v.inputs[t.job.input]; seen {
 					v.repeated[t.job.input] = true
 				} else {
 					v.inputs[t.job.input] = spec.Input
 				}
 			}
+			t.operandSize = len(v.History.OperandData(t.job.operand))
 			spec.Input = nil
 		}
 	}
@@ -322,6 +327,9 @@ func (v *privateTasks) requesterSent(e *sim.Event, h *taskHost, m *decode.TaskMe
 		a.job, a.device = jobOf(&m.Job), decode.ToKey(m.To)
 		a.priority = m.Priority
 		a.epochs = m.Epochs
+		if a.job.hasOperand() {
+			h.noteOperandAttempt(a)
+		}
 		if v.inputs[a.job.input] == nil && uint64(len(m.Data)) == m.Job.Size {
 			v.inputs[a.job.input] = append([]byte{}, m.Data...)
 		}

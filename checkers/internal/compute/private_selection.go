@@ -123,6 +123,9 @@ func (c *candidate) termsKnownTo(history *model.History, requester sim.HostID) *
 
 // fits reports whether terms invite a task, as a worker or as its validator.
 func (t *task) fits(terms *model.Terms, validator bool) bool {
+	if !t.isLargeEnough(terms) {
+		return false
+	}
 	if validator {
 		return terms.Validator
 	}
@@ -307,6 +310,8 @@ type taskClass struct {
 	space, user    decode.Key
 	name, strategy string
 	quorum         int
+	isLarge        bool
+	operandSize    int
 }
 
 // class returns a task's class. A task that is limited to some devices has none.
@@ -314,7 +319,7 @@ func (t *task) class() (taskClass, bool) {
 	if t.spec == nil || len(t.spec.Devices) > 0 {
 		return taskClass{}, false
 	}
-	return taskClass{t.space.ID, t.user, t.spec.Name, t.spec.Verify, t.spec.Needed()}, t.spec.Priority >= 0 && t.spec.Priority <= 9
+	return taskClass{t.space.ID, t.user, t.spec.Name, t.spec.Verify, t.spec.Needed(), t.job.isLarge, t.operandSize}, t.spec.Priority >= 0 && t.spec.Priority <= 9
 }
 
 // enqueue records that an acknowledged task waits for its first worker.

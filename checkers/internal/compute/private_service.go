@@ -95,12 +95,12 @@ func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *a
 	v.noteReady(e.Host, s, e.Key.At)
 }
 
-// noteReady records when a worker first has a job's whole input and, for a graph job, its version.
+// noteReady records when a worker first has a job's whole input, its operand and, for a graph job, its version.
 func (v *privateTasks) noteReady(host sim.HostID, s *service, now time.Duration) {
 	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool {
 		return v.History.Ops[id] != nil && v.History.HasApplied(host, v.History.Ops[id])
 	})
-	if s.arrived == s.size && len(s.missing) == 0 {
+	if s.arrived == s.size && len(s.missing) == 0 && v.hasOperand(host, s.attempt) {
 		s.readyAt = min(s.readyAt, now)
 		mark(&s.execution.ready, now)
 	}
@@ -169,6 +169,8 @@ func (v *privateTasks) checkAnswer(e *sim.Event, h *taskHost, s *service, m *dec
 	case m.Type == "result", m.Reason == "model" && s.fetchFailed, m.Reason == "failed" && s.jobFailed:
 		p.Check()
 	case m.Reason == "busy" && h.mayBeBusy():
+		p.Check()
+	case s.job.hasOperand() && (m.Reason == "busy" || m.Reason == "limits") && v.mayDropOperands(e.Host, t.space.ID):
 		p.Check()
 	case m.Reason == "model":
 		v.p.downloadCompletes.Fail(at, "host %d declined task %s of host %d for lack of its model, although no download had failed", e.Host, t, t.host)

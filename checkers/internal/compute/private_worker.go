@@ -99,7 +99,7 @@ func (v *privateTasks) onAssign(e *sim.Event, h *taskHost, conn step.Conn, s *mo
 	v.beginService(e, h, k, x, m, h.assigned[k] != nil)
 	switch old := h.assigned[k]; {
 	case old == nil:
-		if x.attempt != nil && uint64(len(m.Data)) == m.Job.Size && !model.IsGraphKind(v.kernelInfo(x.job.name).Kind) {
+		if x.attempt != nil && uint64(len(m.Data)) == m.Job.Size && !x.job.hasOperand() && !model.IsGraphKind(v.kernelInfo(x.job.name).Kind) {
 			h.queue = append(h.queue, x)
 		}
 	case !honest && !old.cancelled && !old.declined: // the worker may go on with either
@@ -140,6 +140,7 @@ func (v *privateTasks) workerSent(e *sim.Event, h *taskHost, peer sim.HostID, m 
 		return
 	}
 	v.totals.results++
+	v.checkOperandSigned(e, x, m.Claim)
 	if v.p.consent.Check(); x.unwanted && v.consents[hostSpace{e.Host, x.space.ID}] != allowed {
 		v.p.consent.Fail(report.On(e, e.Host, peer).Space(x.space.ID),
 			"host %d gave host %d the result of a job that finished after its user had withdrawn consent", e.Host, peer)

@@ -58,7 +58,7 @@ func (v *privateTasks) outputWith(rounding string, t *task, job jobID) []byte {
 	}
 	key := roundedJob{job, rounding}
 	if v.rounded[key] == nil {
-		out, _ := gpu.RoundedProduct(rounding, v.inputs[job.input]) // the reference has accepted the input
+		out, _ := gpu.RoundedProduct(rounding, v.wholeInput(job)) // the reference has accepted the input
 		put(&v.rounded, key, out)
 	}
 	return v.rounded[key]

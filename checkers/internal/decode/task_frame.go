@@ -15,6 +15,9 @@ type TaskJob struct {
 	Input []byte `cbor:"input"`
 	Size  uint64 `cbor:"size"`
 	Steps uint64 `cbor:"steps,omitempty"`
+
+	IsLarge bool   `cbor:"large,omitempty"`
+	Operand []byte `cbor:"operand,omitempty"` // its hash
 }
 
 // Claim is a device's signed statement that a job has an output.
@@ -49,6 +52,8 @@ type TaskMessage struct {
 	Claim    *Claim   `cbor:"claim"`
 	Proof    [][]byte `cbor:"proof"`
 	Lease    int64    `cbor:"lease"` // milliseconds
+
+	Operand *OperandRef `cbor:"operand"`
 
 	// In a sealed space, Box holds the encrypted message. An assignment names the two identities and the key epochs.
 	Box    []byte `cbor:"box"`

@@ -193,7 +193,7 @@ func (d *Checker) checkDiskFullDenial(e *sim.Event, out *step.Reply) {
 	if r == nil || out.Status != step.Denied || !r.CommitRefused {
 		return
 	}
-	if r.Traits.RunsTask || r.Kind == "cancel_task" { // a private task is no data of the user's, and displaces none
+	if r.Traits.RunsTask || r.Kind == "cancel_task" || r.Kind == "add_operand" { // a private task is no data of the user's, and displaces none
 		d.props.roomForOwnWrites.Skip("private task")
 		return
 	}

@@ -43,6 +43,7 @@ const (
 	ChatNotifications
 	GoalCreators
 	LinksBetweenSpaces
+	Operands
 
 	Checkpoints
 	Erasure
@@ -111,6 +112,7 @@ var table = [count]Row{
 	ChatNotifications:      {"ChatNotifications", 6, 1},
 	GoalCreators:           {"GoalCreators", 6, 1},
 	LinksBetweenSpaces:     {"LinksBetweenSpaces", 6, 1},
+	Operands:               {"Operands", 6, 1},
 
 	Checkpoints:       {"Checkpoints", 6, 3},
 	Erasure:           {"Erasure", 6, 3},

@@ -24,17 +24,18 @@ import (
 //
 // Keep it in a named field. A struct that embeds it compiles a wrapper for each of its many methods.
 type History struct {
-	Vocabulary  Vocabulary
-	Truth       truth.Index
-	Conns       *Connections
-	CBOR        cbor.DecMode // for one operation or request
-	WideCBOR    cbor.DecMode // for whole states and views, which are larger
-	Spaces      []*Space     // in the order of Truth.Spaces
-	SpaceByID   map[decode.Key]*Space
-	Ops         map[decode.Key]*Operation
-	packs       []openedPack // the most recently read
-	PackReader  packReader
-	disks       diskContents
+	Vocabulary Vocabulary
+	Truth      truth.Index
+	Conns      *Connections
+	CBOR       cbor.DecMode // for one operation or request
+	WideCBOR   cbor.DecMode // for whole states and views, which are larger
+	Spaces     []*Space     // in the order of Truth.Spaces
+	SpaceByID  map[decode.Key]*Space
+	Ops        map[decode.Key]*Operation
+	packs      []openedPack // the most recently read
+	PackReader packReader
+	disks      diskContents
+	operands
 	Identities  map[decode.Key]bool       // those known before the run; true if only honest hosts have it
 	DeviceOwner map[decode.Key]decode.Key // by device: the identity that certified it
 

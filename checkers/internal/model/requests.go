@@ -103,6 +103,7 @@ func (b *History) onRequest(e *sim.Event, in *step.Request) {
 			}
 		}
 	}
+	b.noteOperand(r)
 	r.Traits = b.Vocabulary.Requests[r.Kind]
 	b.noteArrival(e, r)
 	r.ContentBytes = b.contentBytes(r)

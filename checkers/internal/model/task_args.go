@@ -57,6 +57,8 @@ type Terms struct {
 	Battery   int      `cbor:"battery"` // the least charge while not charging
 	Kinds     []string `cbor:"kinds"`   // sorted; nil means all
 	Validator bool     `cbor:"validator"`
+
+	OperandBytes *int `cbor:"operand_bytes"` // nil in the terms of a release that runs no large tasks
 }
 
 func (b *History) decodeTerms(raw []byte) (t Terms, ok bool) {
@@ -68,7 +70,13 @@ func (b *History) decodeTerms(raw []byte) (t Terms, ok bool) {
 }
 
 // RequestedTerms returns the terms of a set_terms request.
-func (b *History) RequestedTerms(r *Request) (Terms, bool) { return b.decodeTerms(r.Body) }
+func (b *History) RequestedTerms(r *Request) (Terms, bool) {
+	t, ok := b.decodeTerms(r.Body)
+	if t.OperandBytes == nil && b.RunsLargeTasks(r.Host, r.Life) {
+		t.OperandBytes = new(DefaultOperandBytes)
+	}
+	return t, ok
+}
 
 // TermsOf returns the terms that an operation publishes.
 func (b *History) TermsOf(o *Operation) (Terms, bool) { return b.decodeTerms(b.NamedArgs(o)) }
@@ -118,6 +126,10 @@ type TaskSpec struct {
 	Devices   []string `cbor:"devices"`
 	ForTask   []byte   `cbor:"for_task"`
 	Today     *int64   `cbor:"today"`
+	Operand   []byte   `cbor:"operand"`
+
+	IsLarge       bool `cbor:"-"` // set by TaskSpecIn: it has an operand, or a side above 1,024
+	namesDeadline bool
 }
 
 // TaskSpecOf decodes a run_task request, and fills in the defaults that do not depend on other fields.
@@ -125,6 +137,7 @@ func (b *History) TaskSpecOf(body []byte) (TaskSpec, bool) {
 	s := TaskSpec{Retries: 8}
 	ok := b.CBOR.Unmarshal(body, &s) == nil
 	s.Verify, s.Steps = cmp.Or(s.Verify, VerifyQuorum), cmp.Or(s.Steps, 1)
+	s.namesDeadline = s.Deadline != 0
 	s.Deadline, s.Lease = cmp.Or(s.Deadline, 120_000), cmp.Or(s.Lease, 10_000)
 	return s, ok
 }

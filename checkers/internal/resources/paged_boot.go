@@ -55,10 +55,11 @@ func opsIn(records ...step.Record) (n int) {
 	return n
 }
 
-// usedLate reports whether a record is a cache, a private task or a part of a priority subgraph, which a node checks when
-// it uses them and not when it reads them.
+// usedLate reports whether a record is a cache, a private task, an operand or a part of a priority subgraph, which a node checks
+// when it uses them and not when it reads them.
 func usedLate(key string) bool {
-	return strings.HasPrefix(key, "cache/") || strings.HasPrefix(key, "task/") || strings.HasPrefix(key, "part/")
+	return strings.HasPrefix(key, "cache/") || strings.HasPrefix(key, "task/") || strings.HasPrefix(key, "part/") ||
+		strings.HasPrefix(key, "operand/")
 }
 
 // pagesOf returns the number of full pages that records take.

@@ -7,6 +7,7 @@ const (
 	AcceptsInvalidInputs Gap = "accepts-invalid-inputs"
 	NoFreivalds          Gap = "no-freivalds"
 	RetriesLostDevices   Gap = "retries-lost-devices"
+	NoOperands           Gap = "no-operands"
 	AnswersOnClosedLink  Gap = "answers-on-closed-link"
 	DeadlinesIgnoreSleep Gap = "deadlines-ignore-sleep"
 	TasksIgnoreCredit    Gap = "tasks-ignore-credit"
@@ -57,6 +58,13 @@ func taskDefects() (rows []KnownGap) {
 			Gap: NoFreivalds, Build: build, FixedIn: "after " + released.V07,
 			What:    "lacks the verification strategy `freivalds`",
 			Instead: "It denies such a task, and does not resume one that a later release has stored. It can be a worker.",
+		})
+	}
+	for _, build := range []string{released.V04, released.V05, released.V06, released.V07} {
+		rows = append(rows, KnownGap{
+			Gap: NoOperands, Build: build, FixedIn: "after " + released.V07,
+			What:    "knows no kept operands, and no side of a matrix above 1,024",
+			Instead: "It denies the requests and fields for operands, gets no such task, and ignores evidence about one.",
 		})
 	}
 	return rows

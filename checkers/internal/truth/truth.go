@@ -190,6 +190,7 @@ type NodeFigures struct {
 	Repair       time.Duration // missing parents are requested after this long; 0 if receipts never need that
 	Diameter     int           // the most hops between two honest hosts of one space, over honest hosts
 	DiskStrict   time.Duration // the longest strict commit
+	DiskFlush    time.Duration // the age at which a relaxed commit survives a power loss
 	StepCPU      time.Duration // the most virtual CPU time of one step
 	OperationCPU time.Duration // what each operation of an imported file adds to that
 	Validation   time.Duration // what the scenario makes each operation from a peer cost, beyond the usual

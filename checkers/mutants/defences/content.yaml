@@ -40,3 +40,18 @@
 - defence: A node forwards a limited number of searches, and holds a limited number of offers and frames for each peer.
   file: node/internal/content/seek.go
   untested: No Byzantine strategy floods the store.
+- defence: An operand is encrypted, and its key reaches no disk.
+  file: node/internal/content/operand.go
+  mutants: [operand-in-plaintext, operand-key-on-disk]
+- defence: A worker keeps operands only within its user's limit.
+  file: node/internal/content/operand.go
+  mutants: [operand-beyond-limit]
+  test: node.TestWorkerKeepsOperandsWithinItsTerms
+- defence: A worker computes only with an operand that it has checked.
+  file: node/internal/content/operand.go
+  mutants: [operand-unchecked]
+  test: node.TestForgedOperandIsDeclined
+- defence: A requester sends an operand only to a worker that has a job with it.
+  file: node/internal/tasks/operands.go
+  test: node.TestOperandGoesOnlyToAWorkerWithAJob
+  untested: No Byzantine strategy asks for an operand without a job.

@@ -1,6 +1,7 @@
 package yamlfile
 
 import (
+	"reflect"
 	"strconv"
 
 	"github.com/goccy/go-yaml/ast"
@@ -32,7 +33,10 @@ func (d decoder) field(n ast.Node, f Field, path string) {
 			d.fail(n, path, "%v", err)
 			return
 		}
-		d.integer(n, strconv.FormatInt(size, 10), f.Value, path)
+		if f.Value.Kind() == reflect.Pointer { // of a key whose absence differs from 0
+			f.Value.Set(reflect.New(f.Value.Type().Elem()))
+		}
+		d.integer(n, strconv.FormatInt(size, 10), reflect.Indirect(f.Value), path)
 	case hasUnit && f.Unit == BitsPerSecond:
 		rate, err := quantity.Rate(text)
 		if err != nil {

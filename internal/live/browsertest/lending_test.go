@@ -21,3 +21,9 @@ func TestLending(t *testing.T) {
 	}
 	runWithAgents(t, "lending.mjs")
 }
+
+// TestKeptOperands has one tab multiply by weights that two others keep, on WebGPU and on the CPU, also after reloads.
+func TestKeptOperands(t *testing.T) {
+	slow.Skip(t)
+	runWithAgents(t, "operands.mjs")
+}

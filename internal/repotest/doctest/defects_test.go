@@ -34,7 +34,7 @@ func TestKnownDefectsAreShown(t *testing.T) {
 	missingFeatures := []string{ // these violate no property
 		"no-denial-codes", "no-read-only-views", "no-deleted-view", "ignores-device-field",
 		"restores-into-trash", "shows-deleted-parts", "restores-moderated",
-		"notifies-of-read-messages", "omits-creators", "no-links-between-spaces", "accepts-invalid-inputs", "no-freivalds",
+		"notifies-of-read-messages", "omits-creators", "no-links-between-spaces", "accepts-invalid-inputs", "no-freivalds", "no-operands",
 	}
 	for _, row := range tableUnder(t, "docs/reference/checkers.md", "Released builds") {
 		if !slices.Contains(missingFeatures, row[1]) {

@@ -20,6 +20,9 @@ func WithChecks(table map[string]step.KernelInfo) map[string]step.KernelInfo {
 		if info.Check == nil {
 			info.Check = ofBuiltIn(name)
 		}
+		if gpu.HasShapes(name) {
+			info.CheckLarge = ofLarge(name)
+		}
 		checked[name] = info
 	}
 	return checked
@@ -42,6 +45,17 @@ func ofBuiltIn(name string) step.InputCheck {
 		}
 	}
 	return nil
+}
+
+// ofLarge returns the check of a compute kernel that takes an operand.
+func ofLarge(name string) step.LargeCheck {
+	return func(input, operand []byte, isNew bool) error {
+		_, _, err := gpu.ParseLargeTask(name, input, operand)
+		if err == nil && isNew {
+			err = gpu.CheckOperand(name, operand)
+		}
+		return err
+	}
 }
 
 // OfKernel returns the check of a compute kernel.

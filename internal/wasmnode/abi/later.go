@@ -22,6 +22,12 @@ func (c *coder) later(item any, code *uint8) {
 		number(c, &x.Limit.Bytes)
 	case *step.Committed:
 		c.estimate(&x.Storage)
+	case *step.Run:
+		c.bool(&x.Large)
+		c.bytes(&x.Operand)
+		if !c.reading || len(c.b) > 0 { // a hash has no length, so a missing one would be malformed
+			c.hash(&x.OperandHash)
+		}
 	case *step.Dial:
 		c.bool(&x.Negotiate)
 	case *step.Describe:

@@ -16,6 +16,9 @@ const maxMessage = 1024
 //go:wasmimport lgos check_input
 func checkInput(job string, input unsafe.Pointer, length uint32, message unsafe.Pointer, room uint32) (messageLength uint32)
 
+//go:wasmimport lgos check_large_input
+func checkLargeInput(job string, input unsafe.Pointer, length uint32, operand unsafe.Pointer, size uint32, isNew bool, message unsafe.Pointer, room uint32) (messageLength uint32)
+
 // createChecking is create for a node that checks the inputs of jobs. The first revisions are compiled with today's other files,
 // and their modules are pinned by hash, so this is an export of its own.
 //
@@ -33,12 +36,23 @@ func leaveChecksToHost(kernels map[string]step.KernelInfo) {
 	for job, info := range kernels {
 		info.Check = func(input []byte) error {
 			message := make([]byte, maxMessage)
-			n := checkInput(job, unsafe.Pointer(unsafe.SliceData(input)), uint32(len(input)), unsafe.Pointer(&message[0]), maxMessage)
-			if n == 0 {
-				return nil
-			}
-			return errors.New(string(message[:n]))
+			return errorOf(message[:checkInput(job, address(input), uint32(len(input)), address(message), maxMessage)])
+		}
+		info.CheckLarge = func(input, operand []byte, isNew bool) error {
+			message := make([]byte, maxMessage)
+			n := checkLargeInput(job, address(input), uint32(len(input)), address(operand), uint32(len(operand)), isNew, address(message), maxMessage)
+			return errorOf(message[:n])
 		}
 		kernels[job] = info
 	}
+}
+
+func address(b []byte) unsafe.Pointer { return unsafe.Pointer(unsafe.SliceData(b)) }
+
+// errorOf returns the host's message as an error, or nil if it is empty.
+func errorOf(message []byte) error {
+	if len(message) == 0 {
+		return nil
+	}
+	return errors.New(string(message))
 }

@@ -1,4 +1,4 @@
-import type { Job, JobResult, Report } from "./protocol.ts";
+import type { Job, JobResult, PostedJob, Report } from "./protocol.ts";
 
 export interface Limits {
   /** A job fails after this many seconds without progress. */
@@ -10,6 +10,8 @@ export interface Limits {
 /** Runs jobs one at a time, in order, in a worker that it starts when it needs one. */
 export class Lane {
   private worker?: Worker;
+  /** The last operand that the worker was given. */
+  private operand?: WeakRef<Uint8Array>;
   private last: Promise<unknown> = Promise.resolve();
   private idle?: ReturnType<typeof setTimeout>;
   private abort?: (why: string) => void;
@@ -47,6 +49,17 @@ export class Lane {
     if (this.worker) this.worker.onmessage = this.worker.onerror = null;
     this.worker?.terminate();
     this.worker = undefined;
+    this.operand = undefined;
+  }
+
+  private post(worker: Worker, job: Job): void {
+    const repeatsOperand = job.operand !== undefined && job.operand === this.operand?.deref();
+    if (job.operand) this.operand = new WeakRef(job.operand);
+    // Cloning a view would copy the whole buffer behind it.
+    const input = job.input.slice();
+    const operand = repeatsOperand ? undefined : job.operand?.slice();
+    const copy = { kernel: job.kernel, input, model: job.model?.slice(), large: job.large, operand, repeatsOperand } satisfies PostedJob;
+    worker.postMessage(copy, operand ? [input.buffer, operand.buffer] : [input.buffer]);
   }
 
   private async execute(job: Job): Promise<JobResult> {
@@ -69,9 +82,7 @@ export class Lane {
           else if (data.type === "done") resolve(data.result);
           else abort(data.why);
         };
-        // Cloning a view would copy the whole buffer behind it.
-        const copy = { kernel: job.kernel, input: job.input.slice(), model: job.model?.slice() } satisfies Job;
-        worker.postMessage(copy, [copy.input.buffer]);
+        this.post(worker, job);
       });
     } finally {
       clearInterval(watchdog);

@@ -5,6 +5,15 @@ export interface Job {
   kernel: string;
   input: Uint8Array;
   model?: Uint8Array | null;
+  large?: boolean;
+  /** Jobs that follow each other with the same array have it copied to the worker only once. */
+  operand?: Uint8Array;
+}
+
+/** A job as its worker gets it. */
+export interface PostedJob extends Job {
+  /** Its operand is that of the last job that had one, and is left out. */
+  repeatsOperand: boolean;
 }
 
 /** A step.JobDone without its id. */

@@ -5,7 +5,7 @@ import "go-wasm-exec";
 import { downloadAgent, downloadModelFile, downloadModule, isBuiltIn } from "./download.ts";
 import type { ModelFile } from "./models.ts";
 import { checkModelGPU, openSession, runSession, type Session, type Tensor } from "./onnx.ts";
-import type { Job } from "./protocol.ts";
+import type { PostedJob } from "./protocol.ts";
 import { progress, report } from "./report.ts";
 import { createSandbox, type GoExports } from "./sandbox.ts";
 import { recallVariants, rememberVariants } from "./variants.ts";
@@ -17,9 +17,9 @@ const abandon = (why: string) => report({ type: "broken", why });
 let exports: GoExports;
 let adapter: Adapter;
 const sandbox = createSandbox(() => exports, abandon);
-const jobs = new ReadableStream<Job>({
+const jobs = new ReadableStream<PostedJob>({
   start(queue) {
-    addEventListener("message", (event: MessageEvent<Job>) => queue.enqueue(event.data));
+    addEventListener("message", (event: MessageEvent<PostedJob>) => queue.enqueue(event.data));
   },
 }).getReader();
 

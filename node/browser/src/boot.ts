@@ -62,10 +62,13 @@ export async function boot(options: BootOptions): Promise<Boot> {
     }
   }
 
-  const run: DriverOptions["run"] = async ({ kernel, input, model }) => {
+  let lastOperand: Uint8Array | undefined;
+  const run: DriverOptions["run"] = async ({ kernel, input, model, large, operand, operandhash }) => {
+    if (operand?.length) lastOperand = operand;
+    const hasOperand = operandhash?.some((byte) => byte !== 0);
     const path = kernel === "fetch" ? new TextDecoder().decode(input) : "";
     if (path.startsWith(updatePrefix)) return { out: await download(path), work: 0n, err: "" };
-    return runner.run({ kernel, input, model: model.length > 0 ? model : null });
+    return runner.run({ kernel, input, model: model.length > 0 ? model : null, large, operand: hasOperand ? lastOperand : undefined });
   };
   const signaling: DriverOptions["signaling"] = (service) => {
     const url = servers.urlOf(service);

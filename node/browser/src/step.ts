@@ -49,7 +49,8 @@ export type Effect =
   | { kind: "SetTimer"; id: bigint; after: number }
   | { kind: "Commit"; id: bigint; strict: boolean; put: DiskRecord[]; delete: Bytes[] }
   | { kind: "Read"; id: bigint; prefix: Bytes; start: Bytes; limit: Page }
-  | { kind: "Run"; id: bigint; kernel: string; input: Bytes; model: Bytes }
+  // Nodes up to v0.7 lack the last three fields. `operandhash` is zero without an operand, and `operand` is empty if it is the last one again.
+  | { kind: "Run"; id: bigint; kernel: string; input: Bytes; model: Bytes; large?: boolean; operand?: Bytes; operandhash?: Bytes }
   | { kind: "Reply"; request: bigint; status: number; body: Bytes }
   /** The launcher's state, in place of its notes: the hashes of the release that runs and of the next boot's, or "". */
   | { kind: "Update"; running: string; next: string; problem: string };

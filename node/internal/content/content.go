@@ -10,6 +10,8 @@
 //
 // A download uses up to 4 holders, each according to its rate (chunk_requests.go). It verifies every chunk, and drops a holder
 // that sends a wrong one. The list of a piece above 8 MiB travels in parts of 16 KiB.
+//
+// The operands of private tasks are pieces too, which no operation names (operand.go).
 package content
 
 import (
@@ -94,13 +96,19 @@ type Config struct {
 	Receipts int  // w: in a space without beacons, content is durable on this many other hosts
 	Beacon   bool // the node is a beacon
 	Limits   Limits
+
+	Tasks    OperandUser // may be nil, if the store gets no operands
+	Interner *op.Store   // may be nil
 }
 
 // Store is one node's content during one boot.
 type Store struct {
 	Config
 	items map[op.ID]*item
-	all   []*item // the values of items, oldest first
+	all   []*item // the values of items, oldest first, except operands
+
+	operands   []*Operand // least recently used first
+	committing []*Operand // own ones whose commits are in flight
 
 	keysMade  uint64
 	uses      uint64           // the clock of the cache

@@ -216,6 +216,7 @@ func (s *Store) Committed(in *step.Committed) {
 	if in.Err == step.QuotaExceeded {
 		s.Changed() // released content has to go now
 	}
+	s.onOperandCommitted(in)
 	w, ours := s.commits[in.ID]
 	if !ours {
 		return

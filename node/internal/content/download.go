@@ -127,6 +127,10 @@ func (s *Store) advance(d *download) {
 	if it.download != d || !d.running {
 		return
 	}
+	if it.operand != nil {
+		s.advanceOperand(d)
+		return
+	}
 	s.reviewFetches(d)
 	it.verify(s.Host.Effects())
 	s.expire(d, now)

@@ -68,6 +68,10 @@ func (s *Store) OnFrame(peer step.Addr, path *flow.Path, log *journal.Log, body 
 	}
 	id, rest := op.ID(body[1:]), body[frameHeader:]
 	it := s.find(log, id)
+	if it != nil && it.operand != nil {
+		s.onOperandFrame(peer, path, it.operand, frameKind(body[0]), rest)
+		return
+	}
 	switch frameKind(body[0]) {
 	case wantBlock:
 		number, ok := decodeFields[uint16](rest)
@@ -284,7 +288,7 @@ func (s *Store) onWant(peer step.Addr, log *journal.Log, id op.ID, number int) {
 	it.heardFrom(peer, now)
 	answer := outgoing{peer: peer, log: log, topic: Topic, body: frame(hereIs, id, uint16(number), block), until: now + timing.LongestSilence}
 	answer.allowed = func() bool { return s.servesTo(peer, it) && s.Host.LinkVersion(peer, log) != 0 }
-	if number > 0 {
+	if number > 0 && it.operand == nil { // only the readers of a file can pass it on, so those of an operand get equal shares
 		it.onChunkSent(peer, len(block), now)
 		answer.chunkOf = it
 	}
@@ -299,6 +303,9 @@ func (s *Store) serves(it *item) bool {
 // servesTo is serves for one peer. Beacons also give each other what is in the trash. Its author does not: if a beacon has it, the
 // others get it there, and otherwise its deletion is the only way for a user to stop the upload.
 func (s *Store) servesTo(peer step.Addr, it *item) bool {
+	if it.operand != nil {
+		return it.operand.isOwn && s.Tasks.MayRead(peer, it.operand) && s.isIntact(it)
+	}
 	if s.Beacon && it.inTrash && slices.Contains(s.beacons(it.log), peer) {
 		return s.isIntact(it)
 	}

@@ -28,6 +28,7 @@ type item struct {
 	download *download
 	usedAt   uint64
 	readers  []reader
+	operand  *Operand // nil unless it is one; the fields below then have no meaning
 
 	// The disk.
 	keys        []string // of the blocks that may be on the disk

@@ -204,7 +204,7 @@ const patientRounds = 8
 
 // LinkOpened must be called when a link has completed its handshake. The peer may have lost its disk, or be awaited.
 func (s *Store) LinkOpened(peer step.Addr) {
-	if len(s.all) == 0 {
+	if len(s.items) == 0 {
 		return
 	}
 	s.flushOutbox()

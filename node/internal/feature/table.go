@@ -45,6 +45,7 @@ const (
 	ChatNotifications
 	GoalCreators
 	LinksBetweenSpaces
+	Operands
 
 	Checkpoints
 	Erasure
@@ -113,6 +114,7 @@ var table = [count]Row{
 	ChatNotifications:      {"ChatNotifications", 6, op.CharterV1, "After v0.5, a message is one [notification](apps/hub.md#events), which reading it in Chat marks as read"},
 	GoalCreators:           {"GoalCreators", 6, op.CharterV1, "After v0.5, the views of Goals show creators"},
 	LinksBetweenSpaces:     {"LinksBetweenSpaces", 6, op.CharterV1, "After v0.6, a [link](apps.md#links-between-spaces) can name an element of another space"},
+	Operands:               {"Operands", 6, op.CharterV1, "After v0.7, private tasks have [kept operands](operands.md) and longer sides"},
 
 	Checkpoints:       {"Checkpoints", 6, op.CharterV3, "[Checkpoints](checkpoints.md), and final replies"},
 	Erasure:           {"Erasure", 6, op.CharterV3, "[Erasure](erasure.md) of deleted text"},

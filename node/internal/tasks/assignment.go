@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -45,6 +46,9 @@ type assignment struct {
 
 	channel *Channel // to the requester, in a sealed space
 	reader  op.Key   // in a sealed space, the user for whom the job was decrypted
+
+	operand    *content.Operand // nil if the job has none
+	operandKey hash
 
 	input    *download
 	states   [][]byte // the input once it has arrived, then the state after each step
@@ -136,6 +140,7 @@ func (ts *Tasks) onAssign(s *space, l *overlay.Link, m *message) {
 	ts.enqueue(a)
 	ts.confirm(a, l)
 	ts.loadInput(a)
+	ts.fetchOperand(a)
 }
 
 // admission returns the reason for declining a new job, or "".
@@ -158,7 +163,7 @@ func (ts *Tasks) admission(a *assignment, m *message) string {
 	case ts.queuedFor(&a.user) >= maxQueuedPerUser || memoryOf(ts.queue)+a.job.memory() > maxMemory:
 		return declineBusy
 	}
-	return ""
+	return ts.admitOperand(a, m.Operand)
 }
 
 // refusal returns the reason why the host may not work on another node's job now, or "".

@@ -24,12 +24,13 @@ type attempt struct {
 
 	channel *Channel // in a sealed space; nil if a key is missing
 
-	question *message  // what the worker has yet to answer; nil if nothing
-	conn     step.Conn // on which it was sent
-	lease    time.Duration
-	expires  time.Duration
-	upload   upload
-	download *download // of the output, or of the state that a dispute needs
+	question    *message  // what the worker has yet to answer; nil if nothing
+	conn        step.Conn // on which it was sent
+	lease       time.Duration
+	expires     time.Duration
+	upload      upload
+	operandSent int       // bytes that its worker has asked for
+	download    *download // of the output, or of the state that a dispute needs
 
 	confirmBy time.Duration // when it is replaced unless its worker has shown a sign of life; 0 if it is not
 	request   flow.Request  // the assignment, if it awaits that sign on a link
@@ -55,6 +56,7 @@ func (ts *Tasks) launch(a *attempt, event string) {
 	if w == nil {
 		ts.enqueue(&assignment{
 			space: t.space, id: a.id, job: a.job, priority: t.priority, states: [][]byte{a.input}, reader: t.user,
+			operand: t.operand, operandKey: t.operandKey,
 		})
 		return
 	}
@@ -68,7 +70,7 @@ func (ts *Tasks) launch(a *attempt, event string) {
 	a.lease = milliseconds(t.spec.Lease) << min(t.failures, maxLeaseDoublings)
 	ts.ask(a, message{
 		Type: msgAssign, To: w.op.Device, User: t.user, Pass: w.pass, Job: a.job, Data: inline(a.input),
-		Priority: t.priority, Lease: uint32(a.lease / time.Millisecond),
+		Priority: t.priority, Lease: uint32(a.lease / time.Millisecond), Operand: t.operandRef(),
 	})
 }
 

@@ -16,7 +16,8 @@ const (
 )
 
 // confirmsIndices reports whether each entry of the top-k list a that b lacks has the score that the job's input gives it.
-func confirmsIndices(spec *Spec, a, b []byte) bool {
+// The operand is nil if the job has none.
+func confirmsIndices(spec *Spec, operand, a, b []byte) bool {
 	listed := make(map[uint32]bool, len(b)/8)
 	for entry := range slices.Chunk(b, 8) {
 		listed[binary.LittleEndian.Uint32(entry)] = true
@@ -29,7 +30,7 @@ func confirmsIndices(spec *Spec, a, b []byte) bool {
 		if spec.Name != cosineSearch { // any other job is exact, so honest workers name the same indices
 			return false
 		}
-		score, exists := cosineAt(spec.Input, index)
+		score, exists := cosineAt(spec.Input, operand, index)
 		if !exists || !near(score, floatAt(entry, 4), spec.Tolerance) {
 			return false
 		}
@@ -39,17 +40,23 @@ func confirmsIndices(spec *Spec, a, b []byte) bool {
 
 // cosineAt returns the score of one vector in the input of a cosineSearch. The product of two f32 is exact in a float64, so
 // the result is the same on a processor that fuses multiply-adds.
-func cosineAt(input []byte, index uint32) (score float64, exists bool) {
+func cosineAt(input, operand []byte, index uint32) (score float64, exists bool) {
 	if len(input) < cosineHeaderBytes {
 		return 0, false
 	}
-	vectors := input[cosineHeaderBytes:]
+	arrays := input[cosineHeaderBytes:]
 	size := 4 * uint64(binary.LittleEndian.Uint32(input[4:]))
-	position := uint64(index) + 1 // the query is the first
-	if size == 0 || position >= uint64(len(vectors))/size {
+	if size == 0 || size > uint64(len(arrays)) {
 		return 0, false
 	}
-	query, vector := vectors[:size], vectors[position*size:][:size]
+	query, vectors := arrays[:size], arrays[size:]
+	if operand != nil {
+		vectors = operand
+	}
+	if uint64(index) >= uint64(len(vectors))/size {
+		return 0, false
+	}
+	vector := vectors[uint64(index)*size:][:size]
 	var qv, qq, vv float64
 	for at := 0; at < len(query); at += 4 {
 		q, v := floatAt(query, at), floatAt(vector, at)

@@ -99,6 +99,9 @@ func (ts *Tasks) validates(s *space, w *worker) bool {
 
 // capable reports whether a worker is willing and entitled to do a task, whatever its load.
 func (ts *Tasks) capable(t *task, w *worker) bool {
+	if !t.isLargeEnough(&w.terms) {
+		return false
+	}
 	_, local := ts.kernel(t.spec.Name)
 	return !w.owner.convicted && w.terms.allowsKind(t.kernel.Kind) && (local || w.terms.Profile != "") &&
 		ts.cfg.Compute.Consents(t.space.log, w.op.Device) && ts.cfg.Host.May(t.space.log, w.owner.identity, op.ComputeResult)

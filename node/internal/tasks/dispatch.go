@@ -44,7 +44,7 @@ func (ts *Tasks) dispatch() {
 		isPaused := t.user != user || ts.now.Mono < t.pin.pauseUntil
 		if !isPaused && !ts.isOverdue(t) && !blocked {
 			ts.staff(t)
-			takesAnyWorker := len(t.spec.Devices) == 0 && len(t.avoided) == 0
+			takesAnyWorker := len(t.spec.Devices) == 0 && len(t.avoided) == 0 && !t.job.IsLarge
 			if len(t.attempts) == 0 && t.wantsWorkers > 0 && takesAnyWorker {
 				exhausted = append(exhausted, p)
 			}

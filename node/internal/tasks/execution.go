@@ -24,6 +24,9 @@ func (ts *Tasks) startJobs() {
 				continue
 			}
 		}
+		if !ts.openOperand(a) {
+			continue
+		}
 		if _, local := ts.kernel(a.job.Name); local {
 			ts.runLocally(a)
 		} else {
@@ -55,7 +58,9 @@ func (ts *Tasks) runOnDevice(a *assignment) {
 		ts.out.Run(id, step.Fetch, missing)
 		return
 	}
-	ts.out.Run(id, a.job.Name, a.states[len(a.states)-1]).Model = model
+	run := ts.out.Run(id, a.job.Name, a.states[len(a.states)-1])
+	run.Model = model
+	run.Large, run.Operand, run.OperandHash = a.job.IsLarge, a.operand.Data(), a.job.Operand
 }
 
 // runLocally computes a job from the replica, within the step. Its length is the CPU time that it charges.

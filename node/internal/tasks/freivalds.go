@@ -36,8 +36,9 @@ type product struct {
 	a, b    []byte
 }
 
-// productOf parses the input of an integerProduct, and reports whether the test can check it.
-func productOf(input []byte) (p product, ok bool) {
+// productOf parses the input of an integerProduct, and reports whether the test can check it. The operand is B, or nil if the
+// input holds that.
+func productOf(input, operand []byte) (p product, ok bool) {
 	if len(input) < productHeaderBytes {
 		return p, false
 	}
@@ -53,6 +54,9 @@ func productOf(input []byte) (p product, ok bool) {
 		return p, false
 	}
 	p.a, p.b = arrays[:p.m*p.k], arrays[p.m*p.k:]
+	if operand != nil {
+		p.b = operand
+	}
 	return p, len(p.b) == p.k*p.n
 }
 
@@ -122,7 +126,7 @@ func (ts *Tasks) advanceFreivalds(t *task, results []*attempt) {
 
 // test runs the test on an output, and charges its work.
 func (ts *Tasks) test(t *task, output []byte) bool {
-	p, _ := productOf(t.spec.Input) // SubmitFor has checked it
+	p, _ := productOf(t.spec.Input, t.operand.Data()) // SubmitFor has checked it
 	c := p.newChallenge(ts.rand())
 	work := p.k*p.n + p.m*p.k + p.m*p.n
 	ts.out.Cost += time.Duration(work) * step.CostMultiplyAdd

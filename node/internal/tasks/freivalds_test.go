@@ -42,7 +42,7 @@ func (largest) Uint64() uint64 { return math.MaxUint64 }
 func TestFreivaldsPassesRightProductsAtTheLimits(t *testing.T) {
 	for _, element := range []byte{0x80, 0x7f} {
 		for _, sides := range [][3]int{{1, 1, 1}, {2, 3, maxTestedSide}, {2, maxTestedSide, 3}, {maxTestedSide, 2, 2}} {
-			p, ok := productOf(newProduct(sides[0], sides[1], sides[2], func() byte { return element }))
+			p, ok := productOf(newProduct(sides[0], sides[1], sides[2], func() byte { return element }), nil)
 			c := p.newChallenge(rand.New(largest{}))
 			if !ok || c.r[0] != 1<<42-1 || !p.passes(c, p.multiply()) {
 				t.Errorf("%v of %d: the right product fails, with a vector of %d", sides, int8(element), c.r[0])
@@ -53,7 +53,7 @@ func TestFreivaldsPassesRightProductsAtTheLimits(t *testing.T) {
 
 func TestFreivaldsFailsEveryFlippedBitAndWrongLength(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
-	p, _ := productOf(newProduct(3, 5, 4, func() byte { return byte(r.Uint32()) }))
+	p, _ := productOf(newProduct(3, 5, 4, func() byte { return byte(r.Uint32()) }), nil)
 	right := p.multiply()
 	for bit := range 8 * len(right) {
 		wrong := bytes.Clone(right)
@@ -71,7 +71,7 @@ func TestFreivaldsFailsEveryFlippedBitAndWrongLength(t *testing.T) {
 
 // An error of 2³¹ times an element 2³³ of the vector is 0 modulo 2⁶⁴.
 func TestFreivaldsDoesNotWrapAround(t *testing.T) {
-	p, _ := productOf(newProduct(1, 1, 1, func() byte { return 0 }))
+	p, _ := productOf(newProduct(1, 1, 1, func() byte { return 0 }), nil)
 	if p.passes(&challenge{r: []int64{1 << 33}, br: []int64{0}}, []byte{0, 0, 0, 0x80}) {
 		t.Error("a wrong product passes")
 	}
@@ -96,7 +96,7 @@ func FuzzProduct(f *testing.F) {
 	f.Add(newProduct(2, 3, 2, func() byte { return 200 }))
 	f.Add(newProduct(2, 3, 2, func() byte { return 1 })[:14])
 	f.Fuzz(func(t *testing.T, input []byte) {
-		p, ok := productOf(input)
+		p, ok := productOf(input, nil)
 		if ok && !p.passes(p.newChallenge(rand.New(rand.NewPCG(1, 2))), p.multiply()) {
 			t.Error("the right product fails")
 		}
@@ -105,7 +105,7 @@ func FuzzProduct(f *testing.F) {
 
 func BenchmarkFreivalds(b *testing.B) {
 	r := rand.New(rand.NewPCG(1, 2))
-	p, _ := productOf(newProduct(32, 768, 3072, func() byte { return byte(r.Uint32()) }))
+	p, _ := productOf(newProduct(32, 768, 3072, func() byte { return byte(r.Uint32()) }), nil)
 	output := p.multiply()
 	for b.Loop() {
 		p.passes(p.newChallenge(r), output)

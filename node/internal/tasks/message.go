@@ -7,6 +7,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -45,6 +46,7 @@ const (
 	declineRights  = "rights"  // the requester may not submit tasks
 	declineUnknown = "unknown" // it is another device, or does not know the job or the attempt
 	declineModel   = "model"   // it could not get the model
+	declineOperand = "operand" // what the requester sent is not the operand that the job names
 	declineFailed  = "failed"  // the job failed
 	declineKeys    = "keys"    // in a sealed space: its user is not signed in, or lacks a key
 )
@@ -60,6 +62,8 @@ type message struct {
 	Job      job    `cbor:"job,omitzero"`
 	Priority uint8  `cbor:"priority,omitempty"`
 	Lease    uint32 `cbor:"lease,omitempty"` // milliseconds
+
+	Operand *content.Ref `cbor:"operand,omitempty"` // how to fetch and decrypt that of Job
 
 	Reason string `cbor:"reason,omitempty"`
 	Claim  *claim `cbor:"claim,omitempty"`
@@ -85,7 +89,12 @@ type job struct {
 	Input hash   `cbor:"input"`
 	Size  uint32 `cbor:"size"`            // of the input
 	Steps uint32 `cbor:"steps,omitempty"` // how often the kernel is applied to its own output; 0 for a plain job
+
+	IsLarge bool `cbor:"large,omitempty"`  // see step.Run
+	Operand hash `cbor:"operand,omitzero"` // Input and Size then leave it out
 }
+
+func (j job) hasOperand() bool { return j.Operand != hash{} }
 
 func newJob(name string, input []byte, steps uint32) job {
 	return job{Name: name, Input: sha256.Sum256(input), Size: uint32(len(input)), Steps: steps}

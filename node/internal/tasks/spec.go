@@ -50,6 +50,7 @@ const (
 type Spec struct {
 	Name      string   `cbor:"name"`
 	Input     []byte   `cbor:"input,omitempty"`
+	Operand   []byte   `cbor:"operand,omitempty"` // the SHA-256 of the input's end, which the user has added apart
 	Steps     uint32   `cbor:"steps,omitempty"`
 	Verify    string   `cbor:"verify,omitempty"`
 	Quorum    uint32   `cbor:"quorum,omitempty"`
@@ -67,6 +68,8 @@ type Spec struct {
 
 	// Legend is set if the node has made the input from the graph. It is kept with the task, and comes back with the output.
 	Legend []byte `cbor:"-"`
+	// IsLarge is set if the task has an operand, or a side above oldMaxSide.
+	IsLarge bool `cbor:"-"`
 }
 
 func milliseconds(n uint32) time.Duration { return time.Duration(n) * time.Millisecond }
@@ -107,7 +110,7 @@ func (s *Spec) complete(k step.KernelInfo) error {
 
 // checkInput refuses an input that no worker could compute.
 func checkInput(k step.KernelInfo, s *Spec) error {
-	if k.Check == nil {
+	if k.Check == nil || s.IsLarge { // see prepareLarge
 		return nil
 	}
 	if err := k.Check(s.Input); err != nil {

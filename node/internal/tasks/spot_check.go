@@ -34,6 +34,9 @@ func (d *directory) remember(ruling *attempt) {
 func (ts *Tasks) launchWithProbe(a *attempt) {
 	t, o := a.task, a.worker.owner
 	i := slices.IndexFunc(t.space.known, func(k *knownAnswer) bool {
+		if k.ruling.task.operand != t.operand || k.ruling.job.IsLarge != t.job.IsLarge { // the worker might not take it, and would notice
+			return false
+		}
 		return !k.seenBy[o] && k.ruling.job.Name == t.job.Name && k.ruling.job.Steps == t.job.Steps && k.ruling.task.user == t.user
 	})
 	if i < 0 {
@@ -55,6 +58,9 @@ func (ts *Tasks) launchWithProbe(a *attempt) {
 
 // markProbe compares a worker's answer with the known one.
 func (ts *Tasks) markProbe(a *attempt) {
+	if a.task.lacksOperand() { // it has been removed since the task ended, and a comparison may need it
+		return
+	}
 	if ruling := a.known.ruling; !ruling.task.agree(a.output, ruling.output) {
 		ts.accuse(a, ruling, evidence{})
 	}

@@ -30,7 +30,7 @@ type taskRecord struct {
 	User   hash   `cbor:"user"`
 	Number uint64 `cbor:"number"`
 	Due    int64  `cbor:"due"`
-	Spec   Spec   `cbor:"spec"`
+	storedSpec
 	Epochs Epochs `cbor:"epochs,omitempty"`
 	Legend []byte `cbor:"legend,omitempty"`
 
@@ -104,7 +104,7 @@ func (ts *Tasks) readRecord(r step.Record, into any) bool {
 func (ts *Tasks) create(t *task) {
 	c := commit{id: ts.nextID(), created: t}
 	r := ts.recordOf(t, "", &taskRecord{
-		Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, Spec: t.spec, Epochs: t.epochs,
+		Space: t.space.log.ID, User: t.user, Number: t.number, Due: t.Due, storedSpec: storeSpec(t.spec), Epochs: t.epochs,
 		Legend: t.spec.Legend, ForgetAt: t.forgetAt, RepinAt: t.pin.outdatedAt,
 	})
 	ts.out.Commit(c.id, true, []step.Record{r}, nil)
@@ -229,6 +229,11 @@ func (ts *Tasks) unkeep(t *task) {
 // one that is itself damaged is lost. Tasks of unknown spaces or jobs stay on the disk for a release that knows them.
 // Those of sealed spaces wait for KeysChanged.
 func (ts *Tasks) Restore(disk []step.Record) {
+	for _, l := range ts.cfg.Journal.Logs() {
+		if ts.cfg.Host.Content().CopiedOperandBytes(l) > 0 {
+			ts.limitOperands(ts.spaceOf(l))
+		}
+	}
 	ts.restore(disk, false)
 	if ts.cfg.Schema >= op.SealedComputeSchema {
 		ts.holdSealed(disk)
@@ -248,6 +253,7 @@ func (ts *Tasks) restore(disk []step.Record, sealed bool) {
 		if err != nil || len(id) != len(ID{}) || !ts.readRecord(r, &rec) {
 			continue
 		}
+		rec.Spec = ts.readSpec(rec.storedSpec)
 		log := ts.cfg.Journal.Log(rec.Space)
 		if info, _ := ts.kernel(rec.Spec.Name); log == nil || info.Kind == "" || !rec.Spec.isComplete() {
 			continue

@@ -17,7 +17,7 @@ func (t *task) agree(a, b []byte) bool {
 	if t.spec.Compare != step.CompareTopK || bytes.Equal(a, b) {
 		return true
 	}
-	return confirmsIndices(&t.spec, a, b) && confirmsIndices(&t.spec, b, a)
+	return confirmsIndices(&t.spec, t.operand.Data(), a, b) && confirmsIndices(&t.spec, t.operand.Data(), b, a)
 }
 
 // results returns the workers' attempts that have an output.
@@ -87,6 +87,8 @@ func (ts *Tasks) advance(t *task) {
 	switch {
 	case ts.isOverdue(t):
 		ts.abandon(t, step.DenyDeadline)
+	case t.lacksOperand():
+		ts.abandon(t, step.DenyNotFound)
 	case ruled && t.dispute != nil:
 		ts.decideDispute(t)
 	case ruled:

@@ -51,20 +51,21 @@ type Update struct {
 
 // requesterState is the part of the layer that submits tasks.
 type requesterState struct {
-	tasks       map[ID]*task
-	open        []*task
-	touched     []*task // something has happened to them in this step
-	waiting     []*task // they need a worker or a referee; by priority, then age
-	canDispatch bool    // a waiting task may have become able to start
-	reorder     bool    // the priority of a waiting task may have changed
-	attempts    map[uint64]*attempt
-	awaited     []*attempt // an answer is due
-	late        []*attempt // their leases have ended, but their results would still count
-	replaced    []*attempt // the latest whose workers were out of reach
-	absent      []*worker  // those that have an absence
-	busyWorkers int
-	ownRetryAt  time.Duration // the node's own device has failed, and referees nothing before this time
-	unpublished []*unpublished
+	tasks         map[ID]*task
+	open          []*task
+	touched       []*task // something has happened to them in this step
+	waiting       []*task // they need a worker or a referee; by priority, then age
+	canDispatch   bool    // a waiting task may have become able to start
+	reorder       bool    // the priority of a waiting task may have changed
+	attempts      map[uint64]*attempt
+	awaited       []*attempt // an answer is due
+	late          []*attempt // their leases have ended, but their results would still count
+	replaced      []*attempt // the latest whose workers were out of reach
+	absent        []*worker  // those that have an absence
+	busyWorkers   int
+	operandChecks []operandCheck // oldest first
+	ownRetryAt    time.Duration  // the node's own device has failed, and referees nothing before this time
+	unpublished   []*unpublished
 	store
 }
 
@@ -79,6 +80,7 @@ type task struct {
 	job    job
 	epochs Epochs      // in a sealed space, those from which its input or output derives
 	vault  cipher.AEAD // in a sealed space, for its records and notes
+	requestedOperand
 	status
 	deadline time.Duration
 	priority uint8 // while it waits: the spec's, and criticalBoost if that applies
@@ -120,14 +122,22 @@ func (ts *Tasks) Submit(l *journal.Log, spec Spec, watch func(Update)) (ID, erro
 // one that the node has made from the graph.
 func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func(Update)) (id ID, err error) {
 	info, local := ts.kernel(spec.Name)
+	hasDeadline := spec.Deadline != 0
 	if err := cmp.Or(spec.complete(info), ts.MaySubmit(l), ts.checkLink(l, &spec)); err != nil {
 		return id, err
+	}
+	operand, err := ts.prepareLarge(l, info, &spec)
+	if err != nil {
+		return id, err
+	}
+	if operand != nil && !hasDeadline {
+		spec.allowForTransfer(operand)
 	}
 	if err := checkInput(info, &spec); err != nil {
 		ts.out.Cost += op.HashCost(len(spec.Input)) // newTask charges that of a valid one
 		return id, err
 	}
-	if _, isTestable := productOf(spec.Input); spec.Verify == Freivalds && !isTestable {
+	if _, isTestable := productOf(spec.Input, operand.Data()); spec.Verify == Freivalds && !isTestable {
 		return id, fmt.Errorf("input: freivalds needs a whole product with sides of at most %d", maxTestedSide)
 	}
 	choosesVersion := local && !ts.cfg.Local.NamesVersion(spec.Input)
@@ -148,6 +158,7 @@ func (ts *Tasks) SubmitFor(request uint64, l *journal.Log, spec Spec, watch func
 	}
 	t := ts.newTask(id, ts.spaceOf(l), ts.user(), ts.nextNumber, spec)
 	t.epochs = epochs
+	t.operand = operand
 	if local || request == 0 {
 		t.forgetAt = ts.nextErasure(l)
 	}
@@ -187,6 +198,10 @@ func (ts *Tasks) newTask(id ID, s *space, user op.Key, number uint64, spec Spec)
 	t := &task{id: id, space: s, user: user, number: number, spec: spec, job: newJob(spec.Name, spec.Input, spec.Steps)}
 	t.kernel, _ = ts.kernel(spec.Name)
 	t.vault = ts.vault(s)
+	t.job.IsLarge, t.job.Operand = spec.IsLarge, spec.operandHash()
+	if t.job.hasOperand() {
+		t.operandKey = ts.keyOfOperand(s, t.job.Operand)
+	}
 	return t
 }
 
@@ -207,6 +222,7 @@ func (ts *Tasks) begin(t *task) {
 	t.failures = 0
 	t.tried = nil
 	t.slowLinks = false
+	ts.bindOperand(t)
 	ts.open = append(ts.open, t)
 	ts.touch(t)
 	ts.wake(t.deadline)
@@ -344,6 +360,8 @@ func (t *task) update() Update {
 			why = "the task had no verified result by its deadline"
 		} else if t.Code == step.DenyCancelled {
 			why = "the task was cancelled"
+		} else if t.Code == step.DenyNotFound {
+			why = "the task's operand was removed or lost: give it again with add_operand, and submit the task again"
 		}
 		u.Err = &step.Denial{Code: t.Code, Why: why}
 	}

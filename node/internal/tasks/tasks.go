@@ -3,7 +3,7 @@
 // and a worker can neither read another's result nor tell whether it is being checked.
 //
 // Only two things are operations: a worker's terms, and evidence against a worker. The requester keeps its tasks on its
-// disk and is responsible for all retries. A worker keeps nothing over a restart. docs/lgos/compute.md has the protocol.
+// disk and is responsible for all retries. A worker keeps only operands over a restart. docs/lgos/compute.md has the protocol.
 package tasks
 
 import (
@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/compute"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
@@ -26,6 +27,7 @@ import (
 // Host is what this layer needs from the node.
 type Host interface {
 	Goals
+	content.Provider
 
 	// DeviceKey signs results.
 	DeviceKey() ed25519.PrivateKey

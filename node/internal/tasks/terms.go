@@ -22,6 +22,9 @@ type Terms struct {
 	Battery   uint32    `cbor:"battery,omitempty"` // the least charge in percent, unless the device is charging
 	Kinds     []string  `cbor:"kinds,omitempty"`   // none means all
 	Validator bool      `cbor:"validator,omitempty"`
+
+	// OperandBytes limits the operands that the worker keeps. Every release that runs large jobs sets it, and no other.
+	OperandBytes *uint32 `cbor:"operand_bytes,omitempty"`
 }
 
 const day = 24 * time.Hour
@@ -33,6 +36,8 @@ func (t *Terms) validate() error {
 		return errors.New("share: must be 1 to 100")
 	case t.Battery > 100:
 		return errors.New("battery: must be 0 to 100")
+	case t.OperandBytes != nil && *t.OperandBytes > maxOperandBytes:
+		return fmt.Errorf("operand_bytes: must be 0 to %d (1 GiB)", maxOperandBytes)
 	case h != nil && (len(h) != 2 || h[0] == h[1] || max(h[0], h[1]) > uint32(day/time.Second)):
 		return errors.New("hours: must be two different seconds of the day, from 0 to 86400")
 	case t.Kinds != nil && len(t.Kinds) == 0:
@@ -60,7 +65,10 @@ func (t *Terms) allowsTime(wall time.Duration) bool {
 
 // SetTerms signs the user's terms, which bind at once. The node replies to the request when they are committed.
 func (ts *Tasks) SetTerms(l *journal.Log, t Terms, request uint64) error {
-	if err := t.validate(); err != nil {
+	if ts.hasOperands() && t.OperandBytes == nil {
+		t.OperandBytes = new(uint32(defaultOperandBytes))
+	}
+	if err := cmp.Or(t.validate(), ts.refuseNewField("operand_bytes", t.OperandBytes != nil)); err != nil {
 		return err
 	}
 	if t.Addr, t.Profile = ts.cfg.Self, ts.cfg.Profile; t.Addr == 0 {
@@ -71,6 +79,7 @@ func (ts *Tasks) SetTerms(l *journal.Log, t Terms, request uint64) error {
 	}
 	s := ts.spaceOf(l)
 	s.own, s.ownChanged = &t, true
+	ts.limitOperands(s)
 	ts.limitsChanged()
 	return nil
 }
@@ -80,6 +89,7 @@ func (ts *Tasks) onOwnTerms(s *space, o *op.Operation) {
 	var t Terms
 	if !s.ownChanged && (s.ownOp == nil || later(o, s.ownOp)) && ts.decode(o.Args, &t) {
 		s.own, s.ownOp = &t, o
+		ts.limitOperands(s)
 		ts.limitsChanged()
 	}
 }

@@ -114,6 +114,7 @@ func themes() []theme {
 			strategies: words("later-release"), requests: words("upgrade_space")},
 
 		freivalds,
+		operandsTheme(),
 	}
 }
 

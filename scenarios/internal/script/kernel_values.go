@@ -88,6 +88,17 @@ func kernelInput(kernel string, written any) ([]byte, error) {
 	if !known {
 		return nil, fmt.Errorf("only a built-in compute kernel takes numbers, and %q is none; write bytes in hexadecimal, or {path: FILE}", kernel)
 	}
+	input, err := form.bytesOf(kernel, written)
+	if err != nil {
+		return nil, err
+	}
+	k, _ := gpu.Find(kernel)
+	_, err = k.Work(input)
+	return input, err
+}
+
+// bytesOf encodes a list or a mapping.
+func (form kernelForm) bytesOf(kernel string, written any) ([]byte, error) {
 	fields, isMapping := written.(map[string]any)
 	if !isMapping && len(form.keys) == 1 {
 		fields = map[string]any{form.keys[0]: written}
@@ -102,12 +113,7 @@ func kernelInput(kernel string, written any) ([]byte, error) {
 	}
 	w := &inputWriter{fields: fields}
 	form.encode(w)
-	if w.err != nil {
-		return nil, w.err
-	}
-	k, _ := gpu.Find(kernel)
-	_, err := k.Work(w.bytes)
-	return w.bytes, err
+	return w.bytes, w.err
 }
 
 // inputWriter encodes the fields of a kernel's input, and keeps the first error.

@@ -143,6 +143,7 @@ func subjectsOfTasks() []subject {
 		},
 		{absence: "no private task settled", evidence: of("compute", "private tasks settled"), ratios: of("compute", "redundancy", "requester share", "bytes per private task")},
 		{absence: "no task settled", evidence: of("compute", "tasks settled"), ratios: of("compute", "worker time per task")},
+		{absence: "no worker fetched an operand", evidence: of("compute", "operand bytes fetched"), counts: of("compute", "operand *")},
 		{absence: "no dispute was bisected", evidence: of("compute", "bisection rounds"), counts: of("compute", "bisection rounds", "referee share")},
 		{
 			absence: "no task that needs a device settled", evidence: of("compute", "time to compute locally count"),

@@ -69,9 +69,10 @@ type resolver struct {
 	lookup func(name string) (result, error)
 
 	// These describe the request whose fields are being converted.
-	request  string
-	kernel   string // the compute kernel that it names
-	verbatim bool   // it is meant to be invalid, so no text is reinterpreted
+	request    string
+	kernel     string // the compute kernel that it names
+	hasOperand bool
+	verbatim   bool // it is meant to be invalid, so no text is reinterpreted
 }
 
 // userName is an expected value that names a group of one host. It equals that text, and the identity of the host's user.

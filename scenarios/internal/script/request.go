@@ -69,6 +69,7 @@ func (r resolver) fields(info checkers.RequestInfo, with map[string]any, uncheck
 	var names []string
 	r.request = info.Name
 	r.kernel = kernelOf(with)
+	r.hasOperand = fieldIn(with, "operand") != nil
 	r.verbatim = r.verbatim || unchecked
 	known, out := fieldsOf(info, with), map[string]any{}
 	for _, f := range known {
@@ -143,7 +144,12 @@ func (r resolver) convert(f checkers.FieldInfo, v any) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		if r.request == runTask {
+			return taskInput(r.kernel, input, r.hasOperand)
+		}
 		return kernelInput(r.kernel, input)
+	case f.Name == "data" && r.request == addOperand && isMapping:
+		return operandData(mapping)
 	case f.Name == "args" && isMapping:
 		return r.agentArguments(mapping)
 	case f.Type == checkers.FieldIDs:

@@ -18,11 +18,19 @@ import (
 )
 
 func main() {
+	var lastOperand []byte
 	for {
 		next := worker.MustAwait("nextJob")
 		job := &step.Run{Kernel: next.Get("kernel").String(), Input: worker.Bytes(next.Get("input"))}
 		if model := next.Get("model"); model.Truthy() {
 			job.Model = worker.Bytes(model)
+		}
+		job.Large = next.Get("large").Truthy()
+		if operand := next.Get("operand"); operand.Truthy() {
+			lastOperand = worker.Bytes(operand)
+			job.Operand = lastOperand
+		} else if next.Get("repeatsOperand").Truthy() {
+			job.Operand = lastOperand
 		}
 		worker.Call("finish", do(job))
 	}
@@ -38,6 +46,9 @@ var kernelDevice = sync.OnceValue(func() device.Device {
 	return d
 })
 
+// operands outlasts the runners, so that the GPU keeps an operand between jobs.
+var operands runner.Operands
+
 // do returns a job's result for worker.ts.
 func do(job *step.Run) map[string]any {
 	d := device.NewCPU()
@@ -46,6 +57,7 @@ func do(job *step.Run) map[string]any {
 	}
 	r := runner.New(d) // a new one, because a tab has no use for a cache of results
 	r.Infer = infer
+	r.Operands = &operands
 	out, work, _, err := r.Do(job)
 	for _, m := range modelstore.OfJobs() {
 		if job.Kernel == step.Fetch && bytes.Equal(out, m.Manifest()) {

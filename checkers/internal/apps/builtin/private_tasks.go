@@ -37,16 +37,17 @@ func PrivateTasks() apps.App {
 				About: "Publishes the limits within which the host works on other users' tasks. " +
 					"Private tasks need terms and consent.",
 				Meanings: apps.Meanings{
-					"battery":   "least charge in percent while not charging; 0 sets no limit",
-					"hours":     "the second of the UTC day at which work may begin, and the one at which it must end; always if absent",
-					"kinds":     "kinds of job, of kernel, inference, query, index, view and agent; all if absent",
-					"share":     "percent of the time that the device may work, from 1 to 100; all of it if absent",
-					"validator": "whether the host referees instead of working; it counts only for an admin or owner",
+					"battery":       "least charge in percent while not charging; 0 sets no limit",
+					"hours":         "the second of the UTC day at which work may begin, and the one at which it must end; always if absent",
+					"kinds":         "kinds of job, of kernel, inference, query, index, view and agent; all if absent",
+					"operand_bytes": "limit on the operands that the host keeps for the space, up to 1 GiB; 128 MiB if absent",
+					"share":         "percent of the time that the device may work, from 1 to 100; all of it if absent",
+					"validator":     "whether the host referees instead of working; it counts only for an admin or owner",
 				},
 				Schema: apps.Schema{
 					Optional: apps.Fields{
 						"share": apps.IntRange(1, 100), "hours": hoursOfDay, "battery": apps.IntRange(0, 100),
-						"kinds": names, "validator": apps.Boolean,
+						"kinds": names, "validator": apps.Boolean, "operand_bytes": apps.IntRange(0, model.MaxOperandBytes),
 					},
 					Strict: true,
 				},
@@ -54,8 +55,10 @@ func PrivateTasks() apps.App {
 				Precondition: termsCanBeSet,
 				Writes:       statesTerms,
 			},
+			"add_operand":    addOperand(),
+			"remove_operand": removeOperand(),
 			"compute_status": {
-				About: "Shows the host's `consent` and terms, and as `workers` how many other users offer to run inference jobs. " +
+				About: "Shows the host's `consent` and terms, the bytes of its `operands_kept`, and as `workers` how many other users offer to run inference jobs. " +
 					"Needs release 5.",
 				RequestTraits: local,
 				Schema:        apps.Schema{Strict: true},
@@ -77,6 +80,7 @@ func PrivateTasks() apps.App {
 					"name":      "name of the job, such as a compute kernel or graph.query",
 					"compare":   "comparator, if looser than that of the job: exact, tolerance or top-k",
 					"input":     "input of the job, in hexadecimal; at most 8 MiB",
+					"operand":   "SHA-256 of the end of the input, which add_operand has stored and input leaves out",
 					"steps":     "times that the job is applied to its own output, from 1 to 4096",
 					"tolerance": "greatest absolute difference between outputs that count as equal",
 				}),
@@ -85,7 +89,7 @@ func PrivateTasks() apps.App {
 					Required: apps.Fields{"name": apps.TextOf(1, model.MaxKernelBytes)},
 					Optional: joined(taskOptions(), apps.Fields{
 						"input": apps.BytesUpTo(model.MaxTaskInput), "steps": apps.IntRange(0, 4096),
-						"compare": anyText, "tolerance": apps.NonNegativeNumber,
+						"compare": anyText, "tolerance": apps.NonNegativeNumber, "operand": apps.BytesOf(32),
 					}),
 					Strict: true,
 				},
@@ -122,7 +126,7 @@ func taskOptions() apps.Fields {
 func optionMeanings() apps.Meanings {
 	return apps.Meanings{
 		"audit":    "results checked, per thousand; 200 if absent, or 1000 under the validator strategy",
-		"deadline": "milliseconds until the task fails, at most a day; 120000 if absent",
+		"deadline": "milliseconds until the task fails, at most a day; if absent, 120000 and 4000 for each MiB of an operand",
 		"devices":  "device profiles that may run the task; any if absent",
 		"for_task": "from node release 5 on, a task of Goals: while that is on its goal's critical path, this task runs first",
 		"lease":    "milliseconds that a worker may take without progress, from 100 to 600000; 10000 if absent",
@@ -164,6 +168,9 @@ func termsCanBeSet(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (strin
 		return sealedSpace, false
 	}
 	terms, ok := f.History.RequestedTerms(r)
+	if terms.OperandBytes != nil && !f.History.RunsLargeTasks(r.Host, r.Life) {
+		return lacksOperands, false
+	}
 	for _, kind := range terms.Kinds {
 		if !model.IsJobKind(kind) {
 			return fmt.Sprintf("%q is no kind of job", kind), false
@@ -201,11 +208,15 @@ func privateTaskCanRun(f *apps.Facts, r *model.Request, _ *model.RequestArgs) (s
 	if refusesSealed(f, r) {
 		return sealedSpace, false
 	}
-	spec, ok := f.History.TaskSpecOf(r.Body)
+	spec, ok := f.History.TaskSpecIn(r)
 	if !ok {
 		return "", false
 	}
 	why, allowed := specCanRun(f, r, &spec)
+	if why == "" && (spec.IsLarge || spec.Operand != nil) {
+		why, mayRun := largeTaskCanRun(f, r, &spec)
+		return why, allowed && mayRun
+	}
 	if invalid := invalidInput(f, r, &spec); why == "" && invalid != "" {
 		return invalid, false
 	}

@@ -26,6 +26,8 @@ type Boot struct {
 	update   updateState
 	decoder  cbor.DecMode
 	encoder  cbor.EncMode
+
+	lastOperand [32]byte // the hash of the last one that the driver was given
 }
 
 // Open returns a node that awaits its Boot input. Its setup is a setup.Setup in JSON.
@@ -83,7 +85,7 @@ func (b *Boot) Step(now step.Now, encoded []byte) ([]byte, error) {
 	}
 	var list []fields
 	for _, e := range effects {
-		if f := effectFields(e); f != nil {
+		if f := effectFields(b.withoutKnownOperand(e)); f != nil {
 			list = append(list, f)
 		}
 	}
@@ -92,6 +94,21 @@ func (b *Boot) Step(now step.Now, encoded []byte) ([]byte, error) {
 		list = append(list, update)
 	}
 	return b.encoder.Marshal(list)
+}
+
+// withoutKnownOperand leaves out the bytes of a job's operand if the driver has them, as it has those of the last one.
+func (b *Boot) withoutKnownOperand(e step.Effect) step.Effect {
+	run, ok := e.(*step.Run)
+	if !ok || len(run.Operand) == 0 {
+		return e
+	}
+	if run.OperandHash != b.lastOperand {
+		b.lastOperand = run.OperandHash
+		return e
+	}
+	short := *run
+	short.Operand = nil
+	return &short
 }
 
 func (b *Boot) decode(encoded []byte) (step.Input, error) {

@@ -106,7 +106,10 @@ func effectFields(e step.Effect) fields {
 		limit := fields{"records": e.Limit.Records, "bytes": e.Limit.Bytes}
 		return fields{"kind": "Read", "id": e.ID, "prefix": []byte(e.Prefix), "start": []byte(e.Start), "limit": limit}
 	case *step.Run:
-		return fields{"kind": "Run", "id": e.ID, "kernel": e.Kernel, "input": e.Input, "model": e.Model}
+		return fields{
+			"kind": "Run", "id": e.ID, "kernel": e.Kernel, "input": e.Input, "model": e.Model,
+			"large": e.Large, "operand": e.Operand, "operandhash": e.OperandHash[:],
+		}
 	case *step.Reply:
 		return fields{"kind": "Reply", "request": e.Request, "status": e.Status, "body": e.Body}
 	}

@@ -97,7 +97,7 @@ func TestDriverDeclaresEveryField(t *testing.T) {
 	}
 	declared := map[string][]string{}
 	for _, member := range regexp.MustCompile(`\| \{\s*kind: "(\w+)"[^}]*\}`).FindAllStringSubmatch(string(source), -1) {
-		for _, name := range regexp.MustCompile(`(\w+):`).FindAllStringSubmatch(member[0], -1) {
+		for _, name := range regexp.MustCompile(`(\w+)\??:`).FindAllStringSubmatch(member[0], -1) {
 			declared[member[1]] = append(declared[member[1]], name[1])
 		}
 	}

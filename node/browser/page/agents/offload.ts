@@ -11,6 +11,9 @@ export interface ComputeStatus {
   /** None means all. */
   kinds: string[];
   validator: boolean;
+  /** The limit on the operands that the device keeps for others, and how much of it they take. */
+  operand_bytes?: number;
+  operands_kept?: number;
   workers: number;
 }
 

@@ -17,6 +17,9 @@ const kindGroups = [
 ];
 const allKinds = kindGroups.flatMap((group) => group.kinds);
 
+const mebibyte = 2 ** 20;
+const inMiB = (bytes = 0) => String(Math.ceil(bytes / mebibyte));
+
 const day = 86_400;
 const withinDay = (seconds: number) => ((seconds % day) + day) % day;
 const zone = () => 60 * new Date().getTimezoneOffset();
@@ -25,12 +28,13 @@ const zone = () => 60 * new Date().getTimezoneOffset();
 const toClock = (second?: number) => (second === undefined ? "" : new Date(1000 * withinDay(second - zone())).toISOString().slice(11, 16));
 const fromClock = (clock: string) => withinDay(3600 * Number(clock.slice(0, 2)) + 60 * Number(clock.slice(3, 5)) + zone());
 
-type Limits = Pick<ComputeStatus, "share" | "hours" | "battery" | "kinds" | "validator">;
+type Limits = Pick<ComputeStatus, "share" | "hours" | "battery" | "kinds" | "validator" | "operand_bytes">;
 
-const termsOf = ({ share, hours, battery, kinds, validator }: Limits) => ({
+const termsOf = ({ share, hours, battery, kinds, validator, operand_bytes }: Limits) => ({
   share,
   battery,
   validator,
+  operand_bytes,
   hours: hours.length > 0 ? hours : undefined,
   kinds: kinds.length > 0 ? kinds : undefined,
 });
@@ -70,6 +74,7 @@ export function Lending() {
       </label>
       <p class="muted">
         It then computes their tasks while this page is open, within your limits. You can stop at any time.
+        {!!status.operands_kept && ` It keeps ${inMiB(status.operands_kept)} MiB of their data, such as a model's weights, for later tasks.`}
         {!hasModel && " Their agents need the model Meaning, which you can get above."}
       </p>
       <LimitsForm key={JSON.stringify(termsOf(status))} saved={status} save={(limits) => write("set your limits", "set_terms", termsOf(limits)).then(refresh)} />
@@ -101,12 +106,14 @@ function LimitsForm({ saved, save }: { saved: Limits; save: (limits: Limits) => 
   const [from, setFrom] = useState(toClock(saved.hours.at(0)));
   const [until, setUntil] = useState(toClock(saved.hours.at(1)));
   const [kinds, setKinds] = useState(saved.kinds.length > 0 ? saved.kinds : allKinds);
+  const [kept, setKept] = useState(inMiB(saved.operand_bytes));
   const limits: Limits = {
     share: Number(share),
     battery: Number(battery),
     hours: from === until ? [] : [fromClock(from), fromClock(until)],
     kinds: kinds.length === allKinds.length ? [] : kinds,
     validator: saved.validator,
+    operand_bytes: kept === inMiB(saved.operand_bytes) ? saved.operand_bytes : Number(kept) * mebibyte,
   };
   const changed = JSON.stringify(termsOf(limits)) !== JSON.stringify(termsOf(saved));
   const choose = (group: string[], on: boolean) => setKinds(allKinds.filter((kind) => (group.includes(kind) ? on : kinds.includes(kind))));
@@ -125,6 +132,12 @@ function LimitsForm({ saved, save }: { saved: Limits; save: (limits: Limits) => 
           Until
           <input type="time" required={from !== ""} value={until} onInput={(e) => setUntil(e.currentTarget.value)} />
         </label>
+        {saved.operand_bytes !== undefined && (
+          <label>
+            Keep their data up to, MiB
+            <input type="number" required min={0} max={1024} value={kept} onInput={(e) => setKept(e.currentTarget.value)} />
+          </label>
+        )}
         {(knowsBattery || saved.battery > 0) && (
           <label>
             Least battery, %

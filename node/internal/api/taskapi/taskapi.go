@@ -46,11 +46,13 @@ func setTerms(h Host, r module.Request) error {
 		Battery   uint32   `cbor:"battery"`
 		Kinds     []string `cbor:"kinds"`
 		Validator bool     `cbor:"validator"`
+
+		OperandBytes *uint32 `cbor:"operand_bytes"`
 	}
 	if err := r.Decode(&f); err != nil {
 		return err
 	}
-	terms := tasks.Terms{Hours: f.Hours, Battery: f.Battery, Kinds: f.Kinds, Validator: f.Validator}
+	terms := tasks.Terms{Hours: f.Hours, Battery: f.Battery, Kinds: f.Kinds, Validator: f.Validator, OperandBytes: f.OperandBytes}
 	if f.Share != nil {
 		if terms.Share = *f.Share; terms.Share == 0 {
 			return r.Wrap(errors.New("share: must be 1 to 100; to allow nothing, withdraw consent"))

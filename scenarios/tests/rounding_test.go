@@ -32,7 +32,7 @@ assert:
 		{"compare: tolerance, tolerance: 1e-6", "above: 0", "wrong results accepted, equals: 0"},
 		{referees, "above: 0", "workers convicted, above: 1"},
 		{tolerant + referees, "equals: 0", "workers convicted, equals: 1"},
-		{tolerant + "verify: [quorum]", "equals: 0", "private tasks settled, equals: 24"},
+		{tolerant + "operands: 2", "equals: 0", "private tasks settled, equals: 24"},
 	} {
 		s, err := Parse("rounding.yaml", fmt.Appendf(nil, scenario, c.task, c.disagreements, c.outcome))
 		if err == nil {

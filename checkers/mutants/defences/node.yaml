@@ -660,6 +660,16 @@
   file: node/internal/tasks/compare_indices.go
   mutants: [tasks-top-k-trusts-last-index]
   test: TestTopKIndicesAreScored
+- defence: Under Freivalds' test, a secret vector checks every row of a product exactly, and a result that fails convicts.
+  file: node/internal/tasks/freivalds.go
+  mutants: [freivalds-vector-of-ones, freivalds-wraps-around, freivalds-skips-last-row, freivalds-convicts-nobody]
+  test: TestFreivaldsDoesNotWrapAround
+- defence: A requester refuses a task whose input is invalid.
+  file: node/internal/tasks/task.go
+  mutants: [task-invalid-input-accepted]
+- defence: A worker's report of a failure costs a valid task no retry.
+  file: node/internal/tasks/declines.go
+  mutants: [task-lost-gpu-costs-retry]
 - defence: A silent worker's lease expires.
   file: node/internal/tasks/attempt.go
   mutants: [tasks-lease-lasts-an-hour]

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"math/bits"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -127,9 +128,54 @@ func (ts *Tasks) advanceFreivalds(t *task, results []*attempt) {
 // test runs the test on an output, and charges its work.
 func (ts *Tasks) test(t *task, output []byte) bool {
 	p, _ := productOf(t.spec.Input, t.operand.Data()) // SubmitFor has checked it
-	c := p.newChallenge(ts.rand())
-	work := p.k*p.n + p.m*p.k + p.m*p.n
+	work := p.m*p.k + p.m*p.n
+	factor := rightFactor{t.job.Operand, p.k}
+	c := ts.takeChallenge(factor)
+	if c == nil {
+		c = p.newChallenge(ts.rand())
+		work += p.k * p.n
+	}
 	ts.out.Cost += time.Duration(work) * step.CostMultiplyAdd
 	ts.note(step.TaskTested, t.id).N = int64(work)
-	return p.passes(c, output)
+	passes := p.passes(c, output)
+	if passes && t.job.hasOperand() {
+		ts.keepChallenge(factor, c)
+	}
+	return passes
+}
+
+// Tasks with the same operand share a challenge, which saves the largest part of the test. The bound still holds, as long as r
+// stays secret. A right output passes with any r, so its verdict reveals nothing. That of a wrong one does, so a challenge is
+// dropped at its first failure.
+
+// maxChallenges is how many a node keeps, of at most 256 KiB each. They are never stored.
+const maxChallenges = 64
+
+// rightFactor identifies the matrix that an operand holds.
+type rightFactor struct {
+	operand hash
+	rows    int
+}
+
+type keptChallenge struct {
+	factor rightFactor
+	*challenge
+}
+
+// takeChallenge removes and returns the challenge for a matrix, or nil.
+func (ts *Tasks) takeChallenge(factor rightFactor) *challenge {
+	i := slices.IndexFunc(ts.challenges, func(k keptChallenge) bool { return k.factor == factor })
+	if i < 0 {
+		return nil
+	}
+	c := ts.challenges[i].challenge
+	ts.challenges = slices.Delete(ts.challenges, i, i+1)
+	return c
+}
+
+func (ts *Tasks) keepChallenge(factor rightFactor, c *challenge) {
+	if len(ts.challenges) == maxChallenges {
+		ts.challenges = slices.Delete(ts.challenges, 0, 1)
+	}
+	ts.challenges = append(ts.challenges, keptChallenge{factor, c})
 }

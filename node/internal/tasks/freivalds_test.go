@@ -7,6 +7,9 @@ import (
 	"math/big"
 	"math/rand/v2"
 	"testing"
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
 // newProduct returns the input of a product whose elements come from a function.
@@ -74,6 +77,29 @@ func TestFreivaldsDoesNotWrapAround(t *testing.T) {
 	p, _ := productOf(newProduct(1, 1, 1, func() byte { return 0 }), nil)
 	if p.passes(&challenge{r: []int64{1 << 33}, br: []int64{0}}, []byte{0, 0, 0, 0x80}) {
 		t.Error("a wrong product passes")
+	}
+}
+
+// Two shapes of one operand have their own challenges, and one that a wrong output has failed is not used again.
+func TestChallengesAreKeptUntilTheyFail(t *testing.T) {
+	b := []byte{1, 2, 3, 4, 5, 6}
+	ts := &Tasks{out: new(step.Effects)}
+	for i, c := range []struct {
+		k, n, work int
+		isWrong    bool
+	}{{2, 3, 11, false}, {2, 3, 5, false}, {3, 2, 11, false}, {2, 3, 5, true}, {2, 3, 11, false}, {3, 2, 5, false}} {
+		input := newProduct(1, c.k, c.n, func() byte { return 7 })
+		copy(input[len(input)-len(b):], b)
+		p, _ := productOf(input, nil)
+		output := p.multiply()
+		if c.isWrong {
+			output[0]++
+		}
+		ts.out.Cost = 0
+		passes := ts.test(&task{spec: Spec{Input: input}, job: job{Operand: hash{1}}}, output)
+		if want := time.Duration(c.work) * step.CostMultiplyAdd; passes == c.isWrong || ts.out.Cost != want {
+			t.Errorf("test %d: passes is %v at a cost of %v, want %v at %v", i, passes, ts.out.Cost, !c.isWrong, want)
+		}
 	}
 }
 

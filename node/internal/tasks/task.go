@@ -63,8 +63,9 @@ type requesterState struct {
 	replaced      []*attempt // the latest whose workers were out of reach
 	absent        []*worker  // those that have an absence
 	busyWorkers   int
-	operandChecks []operandCheck // oldest first
-	ownRetryAt    time.Duration  // the node's own device has failed, and referees nothing before this time
+	operandChecks []operandCheck  // oldest first
+	challenges    []keptChallenge // least recently used first
+	ownRetryAt    time.Duration   // the node's own device has failed, and referees nothing before this time
 	unpublished   []*unpublished
 	store
 }

@@ -1,4 +1,5 @@
 # This scenario has two cliques, which together are half of the workers. Every requester has to find each member out for itself.
+# The tasks of the second workload name their right factors by hash.
 #
 # The tasks have a deadline, since the default would come after the end of the run, where no checker could tell a stuck task from a slow
 # one.
@@ -16,7 +17,8 @@ groups:
   - {name: flippers, count: 3, role: member, device: laptop, liar: {kind: cheater, clique: true, numbers: element}}
   - {name: swappers, count: 3, role: member, device: laptop, liar: {kind: cheater, clique: true, numbers: operand}}
 work:
-  - {kind: tasks, workers: [workers, flippers, swappers], requesters: [requesters], tasks: 120, verify: [freivalds], shape: 8x48x64, deadline: 1m}
+  - {kind: tasks, workers: [workers, flippers, swappers], requesters: [requesters], tasks: 80, verify: [freivalds], shape: 8x48x64, deadline: 1m}
+  - {kind: tasks, requesters: [requesters], tasks: 60, verify: [freivalds], shape: 4x16x1100, operands: 2, deadline: 1m}
 faults:
   - {kind: tab-crash, groups: [requesters], begin: 10s, end: 22s, times: 2, restart: {least: 200ms, most: 500ms}}
 assert:

@@ -107,7 +107,8 @@ func (v *privateTasks) notePiece(e *sim.Event, h *taskHost, s *model.Space, m *d
 		if p.isSealed {
 			p.user = decode.ToKey(m.User)
 		}
-		if put(&v.pieces, id, p); p.isSealed && p.isHonest {
+		put(&v.pieces, id, p)
+		if p.isSealed && p.isHonest {
 			v.sealedPieces = append(v.sealedPieces, p)
 		}
 	}
@@ -173,8 +174,9 @@ func (v *privateTasks) onOperandChunk(e *sim.Event, h *taskHost, p *piece, f dec
 	c.chunks[f.Index] = receivedChunk{now, e.Life}
 	c.missing--
 	for _, s := range h.serving {
-		if s.operand() == p.operandID && now < s.expires && !v.mayDropOperands(e.Host, p.space) {
+		if s.operand() == p.operandID && now < s.expires && s.started == 0 {
 			s.expires = max(s.expires, now+s.lease)
+			s.execution.ready = 0
 			v.noteReady(e.Host, s, now)
 		}
 	}
@@ -187,7 +189,8 @@ func (v *privateTasks) countOperandChunk(c hostChunk, size, chunks int) {
 		return
 	}
 	put(&v.everReceived, c, true)
-	if put(&v.receivedCount, c.hostOperand, v.receivedCount[c.hostOperand]+1); v.receivedCount[c.hostOperand] == chunks {
+	put(&v.receivedCount, c.hostOperand, v.receivedCount[c.hostOperand]+1)
+	if v.receivedCount[c.hostOperand] == chunks {
 		v.operandCopies++
 	}
 }
@@ -218,7 +221,9 @@ func (v *privateTasks) mayDropOperands(host sim.HostID, space decode.Key) bool {
 	isStored := false
 	for _, r := range h.terms[space] {
 		isStored = isStored || r.FirstStatus == step.Accepted && !v.History.MayHaveLostDisk(host, r.At)
-		if r.heeded() && r.terms.OperandLimit() < h.namedBytes[space] || !isStored && r.Life < h.life {
+		lacksRoom := r.heeded() && r.terms.OperandLimit() < h.namedBytes[space]
+		mayBeLost := !isStored && r.Life < h.life
+		if lacksRoom || mayBeLost {
 			return true
 		}
 	}
@@ -241,7 +246,8 @@ func (v *privateTasks) checkNotFetchedAgain(e *sim.Event, h *taskHost, p *piece,
 	)
 	v.p.operands.fetchedOnce.FailUnless(excuse, report.On(e, e.Host).Space(p.space),
 		"host %d asked again for chunk %d of operand %s, which it had received at %v", e.Host, index, decode.ShortID(p.hash), got.at)
-	if c.chunks[index] = (receivedChunk{}); !hasRestarted {
+	c.chunks[index] = receivedChunk{}
+	if !hasRestarted {
 		c.missing++
 	}
 }

@@ -100,9 +100,12 @@ func (v *privateTasks) noteReady(host sim.HostID, s *service, now time.Duration)
 	s.missing = slices.DeleteFunc(s.missing, func(id decode.Key) bool {
 		return v.History.Ops[id] != nil && v.History.HasApplied(host, v.History.Ops[id])
 	})
-	if s.arrived == s.size && len(s.missing) == 0 && v.hasOperand(host, s.attempt) {
+	if s.arrived != s.size || len(s.missing) > 0 {
+		return
+	}
+	mark(&s.execution.ready, now) // each chunk of an operand postpones that
+	if v.hasOperand(host, s.attempt) {
 		s.readyAt = min(s.readyAt, now)
-		mark(&s.execution.ready, now)
 	}
 }
 

@@ -8,7 +8,7 @@ about: >-
   Twenty workers multiply by the same weights while their tabs close and open. The weights must reach each worker that keeps its disk once,
   and none of v0.7.
 nodes: 23
-duration: 1m
+duration: 1m30s
 sample: 10s
 network: {jitter: 0.2, loss: 0.001, bandwidth: true}
 groups:
@@ -16,7 +16,7 @@ groups:
   - {name: workers, role: member, device: laptop}
   - {name: old, count: 2, role: member, device: laptop, build: v0.7}
 work:
-  - {kind: tasks, workers: [workers], requesters: [requester], tasks: 200, for_workers: 20, shape: 32x768x3072, operands: 1, deadline: 1m30s}
+  - {kind: tasks, workers: [workers], requesters: [requester], tasks: 200, for_workers: 20, shape: 32x768x3072, operands: 1, deadline: 1m20s}
   - {kind: tasks, workers: [old], requesters: [requester], tasks: 10, kernels: [prefixsum.u32], deadline: 1m}
 faults:
   - {kind: closed-tab, groups: [workers], begin: 8s, end: 50s, scale: 20s, restart: {least: 1s, most: 4s}}

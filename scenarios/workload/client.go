@@ -118,7 +118,7 @@ func (u *user) wake(h *sim.Hands) (due int) {
 // subscription gets many replies.
 func (u *user) answered(r *step.Reply) string {
 	do := u.asked[r.Request]
-	once := do == "sign_in" || do == "find" || do == "query" || do == "search_index" || do == "list_channels" || do == "export_space" || do == "import_space" || do == "add_operand" || strings.HasPrefix(do, "view_") && do != "view_chat"
+	once := do == "sign_in" || do == "find" || do == "query" || do == "search_index" || do == "list_channels" || do == "export_space" || do == "import_space" || strings.HasSuffix(do, "_operand") || strings.HasPrefix(do, "view_") && do != "view_chat"
 	if r.Status == step.Denied || r.Status == step.Durable || r.Status == step.Shown && once {
 		delete(u.asked, r.Request)
 	}

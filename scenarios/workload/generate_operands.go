@@ -20,7 +20,8 @@ func (t *Tasks) sometimesLarge(r *needs.Run) {
 // of the operands. It keeps a choice of kernels that are products.
 func (t *Tasks) GenerateLarge(r *needs.Run) {
 	r.Exclude(needs.Inference, needs.LongJobs, needs.Inexact)
-	t.Size, t.Steps, t.Operands, t.OperandBytes = 0, 0, 0, nil
+	t.Size, t.Steps = 0, 0
+	t.Operands, t.Remove, t.OperandBytes = 0, 0, nil
 	t.Verify = slices.DeleteFunc(t.Verify, func(verify string) bool { return verify == "bisection" })
 	if !slices.Equal(t.Kernels, []string{gpu.MatMulInt8}) {
 		t.Kernels = []string{needs.Pick(r, "large kernel", gpu.MatMul, gpu.MatMulInt8, gpu.CosineTopK)}
@@ -35,6 +36,7 @@ func (t *Tasks) GenerateLarge(r *needs.Run) {
 		return
 	}
 	t.Operands = needs.Pick(r, "operands", 1, 1, 2, 5)
+	t.Remove = r.Maybe("remove", 4, 30, 80)
 	if t.Operands > 1 && !r.Has(needs.WillingWorkers) && r.OneIn("little room", 2) {
 		_, size, _ := shape.Sizes(t.Kernels[0])
 		t.OperandBytes = new(uint64(max(size, 16<<10) * r.Int("operands kept", 1, t.Operands-1)))

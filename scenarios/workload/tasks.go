@@ -41,6 +41,7 @@ type Tasks struct {
 	Retries    *int          `yaml:"retries,omitempty"`    // failed attempts that a task survives; absent means 8
 	Devices    []string      `yaml:"devices,omitempty"`    // device profiles that may run the tasks; empty means all
 	Cancel     float64       `yaml:"cancel,omitempty"`     // fraction of tasks cancelled within 300 ms of their submission
+	Remove     float64       `yaml:"remove,omitempty"`     // with operands, fraction of results after which the client tries to remove the task's operand; it adds that again for a later task
 	Linked     float64       `yaml:"linked,omitempty"`     // fraction of tasks that are for a task of Goals, which their users also update; needs node release 5
 	Canaries   bool          `yaml:"canaries,omitempty"`   // the inputs of prefixsum.u32 and of the jobs on texts hold 32 random letters, which the confidentiality checker searches for
 
@@ -128,7 +129,8 @@ func sizeOption(all []Spec) Option {
 		for i, s := range all {
 			if t, ok := s.(*Tasks); ok {
 				sized := *t
-				sized.Size, sized.Shape, sized.Operands = size, "", 0
+				sized.Size, sized.Shape = size, ""
+				sized.Operands, sized.Remove = 0, 0
 				all[i] = &sized
 			}
 		}

@@ -28,12 +28,14 @@ func (t *Tasks) checkOperands() error {
 		return errors.New("workers: name the groups to which operand_bytes applies")
 	case t.OperandBytes != nil && *t.OperandBytes > maxOperandBytes:
 		return fmt.Errorf("operand_bytes: %d is more than %d (1 GiB)", *t.OperandBytes, maxOperandBytes)
+	case t.Operands == 0 && t.Remove != 0:
+		return errors.New("remove: it needs operands")
 	case t.Operands == 0:
 		return nil
 	case t.Shape == "":
 		return errors.New("operands: tasks that share one need a shape, as in shape: 32x768x3072")
 	}
-	if err := cmp.Or(checkRange("operands", t.Operands, maxOperands), t.checkShape()); err != nil {
+	if err := cmp.Or(checkRange("operands", t.Operands, maxOperands), checkFraction("remove", t.Remove), t.checkShape()); err != nil {
 		return err
 	}
 	shape, _ := gpu.ParseShape(t.Shape)
@@ -143,4 +145,11 @@ func (c *requesterClient) resubmits(h *sim.Hands, t *requestedTask, code step.De
 	}
 	resubmit(h)
 	return true
+}
+
+// mayRemove sometimes removes the operand of a task that is done. The node refuses while another task needs it.
+func (c *requesterClient) mayRemove(h *sim.Hands, t *requestedTask) {
+	if t.operand != nil && c.remove > 0 && h.Rand().Float64() < c.remove {
+		c.ask(h, "remove_operand", map[string]any{"operand": t.operand.hash[:]})
+	}
 }

@@ -99,6 +99,7 @@ func (t *Tasks) requestArgs() []sim.Arg {
 	}
 	list.addWords("devices", t.Devices...)
 	list.addNumber("cancel", t.Cancel)
+	list.addNumber("remove", t.Remove)
 	list.addNumber("linked", t.Linked)
 	if t.Canaries {
 		list.addWords("canaries", "yes")
@@ -114,6 +115,7 @@ type requesterClient struct {
 	verify     []string
 	priorities []int
 	cancel     float64
+	remove     float64
 	linked     float64
 
 	signingIn bool                      // it has not acted since its last sign-in
@@ -162,6 +164,9 @@ func newRequesterClient(u user, a args) (_ sim.Person, err error) {
 	}
 	c.linked, err = a.share("linked")
 	if err != nil {
+		return nil, err
+	}
+	if c.remove, err = a.share("remove"); err != nil {
 		return nil, err
 	}
 	c.cancel, err = a.share("cancel")
@@ -289,6 +294,7 @@ func (c *requesterClient) See(_ step.Now, r *step.Reply, h *sim.Hands) {
 	case body.State == "done" && !t.counted:
 		t.counted = true
 		h.Count(tasksDone, 1)
+		c.mayRemove(h, t)
 	case body.State == "revisiting" && t.state != body.State:
 		h.Count(tasksRevisited, 1)
 	}

@@ -8,7 +8,7 @@ func operandsTheme() theme {
 		name: "operands", since: 7, add: (*focusedDraft).largeTasks,
 		strategies: words("cheater tamperer staller freeloader"), messages: "private-tasks",
 		faults:   words("tab-crash tab-crash power-loss torn-step lost-disk full-disk bad-disk restored-disk stalled-disk slow lossy frozen-tab"),
-		requests: words("add_operand"),
+		requests: words("add_operand remove_operand"),
 	}
 }
 

@@ -66,6 +66,8 @@ func largeTaskCanRun(f *apps.Facts, r *model.Request, spec *model.TaskSpec) (why
 	switch {
 	case !spec.IsLarge:
 		return lacksOperands, false
+	case f.History.Truth.Kernels == nil: // as in the recording of a real run
+		return "", false
 	case check == nil:
 		return fmt.Sprintf("%s takes no operand", spec.Name), false
 	}

@@ -79,7 +79,7 @@ func TestComparison(t *testing.T) {
 	base := parse(t, "nodes: 3\nduration: 8s\nwork: [{kind: history, type: set, poll: 500ms}]\nfaults: [{kind: offline, begin: 4s, end: 6s}]")
 	lagging := faulty(t, "lags", "set")
 	lagging.Name = "lagging"
-	c, err := systems.Compare(base, []scenarios.Scenario{example(t, "yjs"), lagging}, []uint64{1}, scenarios.Settings{}, func(string) {})
+	c, err := systems.Compare(base, []scenarios.Scenario{example(t, "yjs"), lagging}, []uint64{1}, scenarios.Settings{}, 1, func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -102,7 +102,7 @@ func TestComparison(t *testing.T) {
 func TestAComparisonLeavesOutTheProbesBytes(t *testing.T) {
 	defer scenarios.AllowExec()()
 	base := parse(t, "nodes: 3\nduration: 8s\nwork: [{kind: history, type: register, operations: 6, reads: 0.001}]")
-	c, err := systems.Compare(base, []scenarios.Scenario{faulty(t, "announces", "register")}, []uint64{1}, scenarios.Settings{}, func(string) {})
+	c, err := systems.Compare(base, []scenarios.Scenario{faulty(t, "announces", "register")}, []uint64{1}, scenarios.Settings{}, 1, func(string) {})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package results
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -50,6 +51,8 @@ func TestEachFailureHasOneCount(t *testing.T) {
 		Delay{Name: beaconWrites, Asked: 50, Finished: 14, Failed: 36, Causes: missed(36)},
 		Delay{Name: "task waiting time", Asked: 5, Finished: 1, Failed: 3, Excused: 1, Causes: missed(3)})
 	r.Distributions = append(r.Distributions, Summarize("time to compute locally", "s", []float64{1}, 1))
+	compute := &r.Verdicts[slices.IndexFunc(r.Verdicts, func(v Verdict) bool { return v.Checker == "compute" })]
+	compute.Metrics = append(compute.Metrics, Metric{Name: "tasks between measured devices", Value: 1})
 	page := report(t, r)
 	_, table, _ := strings.Cut(page, "<b>Unfinished work</b>")
 	if n := strings.Count(table, "3 missed the deadline"); n != 1 {

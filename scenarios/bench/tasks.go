@@ -229,7 +229,7 @@ func (o *TasksOptions) cases() ([]TasksCase, error) {
 	for _, c := range all {
 		s, _ := c.strategy()
 		if honest, least := c.Workers-c.cheaters(), max(3, s.tasks.Quorum); honest < least {
-			return nil, fmt.Errorf("--byzantine %.4g leaves %d of %d workers honest; give a lower share or more --workers, so that there are at least %d",
+			return nil, fmt.Errorf("--byzantine %.4g leaves %d of %d workers honest; give a lower share or more workers, so that there are at least %d",
 				c.Byzantine, honest, c.Workers, least)
 		}
 	}

@@ -42,10 +42,11 @@ func unitsOfMetrics() map[string][]string {
 	return map[string][]string{
 		"s": {
 			"settle time", "spread time", "due *", "caption delay", "audio buffered", "voice jitter", "heal to first crossing",
-			"first crossing to convergence", "end of the last fault",
+			"first crossing to convergence", "end of the last fault", "worker time per task",
 		},
 		"ms": {"longest step of a boot", "longest boot"},
 		"B": {
+			"bytes per private task",
 			"bytes sent", "bytes lost", "bytes stored", "bytes lost by crashes", "most bytes of one identity that take effect",
 			"allowance of that identity", "bytes void by a quota", "bytes behind forks", "bytes that were missed", "bytes sent again",
 			"bytes searched", "bytes inflated", "most unconfirmed on a connection", "largest input of a boot", "bytes of reconciliation",

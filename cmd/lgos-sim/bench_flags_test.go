@@ -42,7 +42,8 @@ var benchFlagValues = map[string]string{
 	"crdt trace": "trace.json", "crdt conformance": "trace.json", "crdt peers": "no-peers",
 	"gpu kernel": "bfs.u32", "gpu device": "webgpu", "gpu size": "128", "gpu variant": "tiled", "gpu save-profile": "written.yaml",
 	"tasks strategy": "adaptive", "tasks byzantine": "0.375", "tasks cheat": "0.5", "tasks workers": "6", "tasks tasks": "12", "tasks overhead": "20",
-	"tasks audit": "0.5",
+	"tasks audit": "0.5", "tasks kernel": "bfs.u32", "tasks shape": "2x3x4", "tasks scenario": "own-tasks.yaml",
+	"gpu shape": "2x3x4", "gpu adapter": "1",
 	"scale nodes": "33", "scale check": "34", "scale target": "54321",
 	"jobs": "2", "repeat": "2", "seed": "7", "json": "written.json", "csv": "written.csv", "plot": "written.svg",
 }
@@ -52,7 +53,9 @@ var benchFlagBases = map[string]string{
 	"gossip fail": "--nodes=8 --strategy=flood", "gossip paper": "--nodes=8 --strategy=flood --fail=0.25",
 	"gossip limit":        "--nodes=8 --strategy=flood",
 	"gossip all-checkers": smallBenchmarks["gossip"] + " --repeat=2", "tasks overhead": "--overhead=21 --workers=5 --tasks=10",
-	"tasks audit": "--strategy=validator --byzantine=0.2 --cheat=1 --workers=5 --tasks=10 --repeat=1",
+	"tasks audit":    "--strategy=validator --byzantine=0.2 --cheat=1 --workers=5 --tasks=10 --repeat=1",
+	"tasks scenario": "--strategy=quorum-2 --byzantine=0.2 --cheat=1 --tasks=10 --repeat=1",
+	"gpu shape":      "--kernel=matmul.f32 --device=cpu --size=64",
 }
 
 // eachBenchFlag calls test for every flag of every benchmark, but those of rounds. It passes a cheap command line, and a
@@ -61,6 +64,8 @@ func eachBenchFlag(t *testing.T, test func(t *testing.T, base []string, flag *pf
 	t.Chdir(t.TempDir())
 	for name, text := range map[string]string{
 		"trace.json": `{"txns": [{"patches": [[0, 0, "ab"]]}], "endContent": "ab"}`,
+		"own-tasks.yaml": "duration: 14s\ngroups: [{name: asker, count: 1, role: owner}, {name: workers, count: 5, role: member, device: xeon}]\n" +
+			"work: [{kind: tasks, requesters: [asker], workers: [workers], tasks: 3}]",
 		"peers.json": `{"rows": [{"tool": "other", "hosts": 100, "cpu_s": 1, "deliveries": 1}]}`,
 	} {
 		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {

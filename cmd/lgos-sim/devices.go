@@ -34,14 +34,14 @@ of bench gpu chooses another.`,
 
 // addAdapterFlag adds the flag --adapter, which chooses among the GPUs.
 func addAdapterFlag(cmd *cobra.Command, name *string) {
-	cmd.Flags().StringVar(name, "adapter", "", "use the GPU with this `NUMBER` in lgos-sim devices, or with this in its name")
+	cmd.Flags().StringVar(name, "adapter", "", "the GPU to use, by its `NUMBER` in lgos-sim devices or by name")
 }
 
 // variantFlag is the flag --variant, which forces a shader variant.
 type variantFlag string
 
 func (v *variantFlag) add(cmd *cobra.Command) {
-	cmd.Flags().Var(v, "variant", "force a shader: direct, tiled, wide or thin, alone or with -fma or -guarded")
+	cmd.Flags().Var(v, "variant", "force a shader: direct, tiled, wide or thin, perhaps with\n-fma or -guarded")
 	names := cobra.FixedCompletions(gpu.VariantNames(), cobra.ShellCompDirectiveNoFileComp)
 	_ = cmd.RegisterFlagCompletionFunc("variant", names) // it fails only if the flag is missing or has one already
 }

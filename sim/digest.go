@@ -75,7 +75,7 @@ const (
 	codeDescribed = 25
 
 	// codePaged is added to codeBoot and codeLoaded if More is set, and to codeRead if a start and a limit follow. It
-	// also marks a codeDial with Negotiate, a codeDescribe whose SDP follows, and a codeRun that is Large.
+	// also marks a codeDial with Negotiate, a codeDescribe whose SDP follows, and a codeRun with the fields of a large job.
 	codePaged = 0x80
 
 	codeEstimate = 255 // no item of its own: it precedes an input whose step.Estimate is not zero

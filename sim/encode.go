@@ -132,9 +132,11 @@ func appendEffect(b []byte, e step.Effect) []byte {
 		}
 		return b
 	case *step.Run:
-		b = appendBytes(appendBytes(appendString(binary.AppendUvarint(append(b, pagedCode(codeRun, x.Large)), x.ID), x.Kernel), x.Input), x.Model)
-		if x.Large { // the job's result shows the operand's bytes
-			b = append(binary.AppendUvarint(b, uint64(len(x.Operand))), x.OperandHash[:]...)
+		isExtended := x.Large || len(x.Operand) > 0 || x.OperandHash != [32]byte{}
+		b = appendBytes(appendBytes(appendString(binary.AppendUvarint(append(b, pagedCode(codeRun, isExtended)), x.ID), x.Kernel), x.Input), x.Model)
+		if isExtended {
+			operand := hashBytes(x.Operand).sum() // a copy could take 128 MiB for each job
+			b = append(append(appendBool(b, x.Large), operand[:]...), x.OperandHash[:]...)
 		}
 		return b
 	case *step.Reply:

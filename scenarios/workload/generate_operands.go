@@ -3,6 +3,7 @@ package workload
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
@@ -35,6 +36,7 @@ func (t *Tasks) GenerateLarge(r *needs.Run) {
 	if long > 1024 && r.OneIn("no operand", 5) {
 		return
 	}
+	t.Deadline = max(t.Deadline, 10*time.Second) // the first job at each worker takes several more round trips
 	t.Operands = needs.Pick(r, "operands", 1, 1, 2, 5)
 	t.Remove = r.Maybe("remove", 4, 30, 80)
 	if t.Operands > 1 && !r.Has(needs.WillingWorkers) && r.OneIn("little room", 2) {

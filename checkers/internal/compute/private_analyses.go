@@ -124,6 +124,11 @@ func (v *privateTasks) checkNamedElements(x *inquiry, notFound string) {
 		p.Skip("not observable: the host may lack the version instead")
 		return
 	}
+	mayLackOperand := x.spec.Operand != nil && v.History.HoldsOperand(r, decode.ToKey(x.spec.Operand), r.At) != model.Yes
+	if x.task == nil && notFound == "" && mayLackOperand {
+		p.Skip("not observable: the host may lack the operand instead")
+		return
+	}
 	p.Check()
 	if x.task != nil && notFound != "" {
 		p.Fail(apps.OnRequest(r.At, r), "host %d accepted request %d (%s), but %s", r.Host, r.ID, r.Kind, notFound)

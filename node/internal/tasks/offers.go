@@ -18,8 +18,8 @@ type Offers struct {
 
 	Validator bool `cbor:"validator"`
 
-	OperandBytes int `cbor:"operand_bytes"` // the limit, or the default if there are no terms
-	OperandsKept int `cbor:"operands_kept"` // bytes that count against it
+	OperandBytes *int `cbor:"operand_bytes,omitempty"` // the limit, or the default if there are no terms; nil before feature.Operands
+	OperandsKept *int `cbor:"operands_kept,omitempty"` // bytes that count against it
 
 	// Workers counts the users that an inference job could go to, whether or not their devices are up.
 	Workers int `cbor:"workers"`
@@ -29,10 +29,8 @@ type Offers struct {
 func (ts *Tasks) Offers(l *journal.Log) Offers {
 	s := ts.spaceOf(l)
 	offers := Offers{Consent: ts.cfg.Compute.Slots(l) > 0, Share: 100, Hours: []uint32{}, Kinds: []string{}}
-	offers.OperandBytes, offers.OperandsKept = defaultOperandBytes, ts.cfg.Host.Content().CopiedOperandBytes(l)
 	t := s.own
 	if t != nil {
-		offers.OperandBytes = t.operandLimit()
 		offers.Hours = append(offers.Hours, t.Hours...)
 		offers.Kinds = append(offers.Kinds, t.Kinds...)
 		offers.Battery = t.Battery
@@ -40,6 +38,13 @@ func (ts *Tasks) Offers(l *journal.Log) Offers {
 		if t.Share > 0 {
 			offers.Share = t.Share
 		}
+	}
+	if ts.hasOperands() {
+		offers.OperandBytes = new(defaultOperandBytes)
+		if t != nil {
+			offers.OperandBytes = new(t.operandLimit())
+		}
+		offers.OperandsKept = new(ts.cfg.Host.Content().CopiedOperandBytes(l))
 	}
 	ts.readDirectory(s)
 	infers := func(w *worker) bool {

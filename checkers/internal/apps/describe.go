@@ -25,6 +25,7 @@ type RequestInfo struct {
 	About     string // what it does
 
 	InRelease5 []FieldInfo // Fields, as node release 5 takes them
+	IsAfterV07 bool        // no release up to v0.7 has it
 }
 
 // FieldInfo describes one field of a request.
@@ -38,6 +39,7 @@ type FieldInfo struct {
 	Choices  []string                     // the only words that a text, or the items of a list, may be; nil if any will do
 
 	NamesSpace bool // it is the id of the space of another field's element
+	IsAfterV07 bool // no release up to v0.7 has it
 }
 
 // FieldType is the type of a request's field, in words.
@@ -65,6 +67,7 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 			fields := append(describeFields(r.Schema.Required, true), describeFields(r.Schema.Optional, false)...)
 			for i, f := range fields {
 				fields[i].About = cmp.Or(r.Meanings[f.Name], app.Meanings[f.Name])
+				fields[i].IsAfterV07 = slices.Contains(r.FieldsAfterV07, f.Name)
 				if app.Projection != nil {
 					w := app.Projection.Writes[name]
 					fields[i].Types = w.Names[f.Name]
@@ -76,7 +79,7 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 				earlier = append(describeFields(r.InRelease5.Required, true), describeFields(r.InRelease5.Optional, false)...)
 			}
 			list = append(list, RequestInfo{
-				Name: name, App: app.Name, About: r.About, Fields: fields, InRelease5: earlier,
+				Name: name, App: app.Name, About: r.About, Fields: fields, InRelease5: earlier, IsAfterV07: r.IsAfterV07,
 				ReadOnly: r.ReadOnly, Remote: r.Remote, Result: r.Reads.Field, MinSchema: r.MinSchema,
 			})
 		}

@@ -46,7 +46,7 @@ func unitsOfMetrics() map[string][]string {
 		},
 		"ms": {"longest step of a boot", "longest boot"},
 		"B": {
-			"bytes per private task",
+			"bytes per private task", "operand bytes fetched", "operand bytes fetched again",
 			"bytes sent", "bytes lost", "bytes stored", "bytes lost by crashes", "most bytes of one identity that take effect",
 			"allowance of that identity", "bytes void by a quota", "bytes behind forks", "bytes that were missed", "bytes sent again",
 			"bytes searched", "bytes inflated", "most unconfirmed on a connection", "largest input of a boot", "bytes of reconciliation",

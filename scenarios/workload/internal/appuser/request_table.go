@@ -16,6 +16,9 @@ type request = checkers.RequestInfo
 // applications have no spaces.
 var requests = sync.OnceValue(func() []request {
 	all := slices.DeleteFunc(checkers.Requests(), func(r request) bool {
+		if r.IsAfterV07 { // a further request would change what stored plans do
+			return true
+		}
 		// These need a user's secret, or hosts that are beacons. The workloads move and finality make the last two.
 		return r.Name == "sign_in" || r.Name == "place_space" || r.Name == "force_checkpoint" || r.Name == "upgrade_space"
 	})
@@ -43,9 +46,9 @@ var requests = sync.OnceValue(func() []request {
 	return all
 })
 
-// withinSpace returns the fields that a Collider may give. It knows only its own space.
+// withinSpace returns the fields that a Collider may give. It knows only its own space, and keeps to the fields of v0.7.
 func withinSpace(fields []checkers.FieldInfo) []checkers.FieldInfo {
-	return slices.DeleteFunc(slices.Clone(fields), func(f checkers.FieldInfo) bool { return f.NamesSpace })
+	return slices.DeleteFunc(slices.Clone(fields), func(f checkers.FieldInfo) bool { return f.NamesSpace || f.IsAfterV07 })
 }
 
 // requestsUpTo returns those of requests that a node release serves.

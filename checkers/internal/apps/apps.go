@@ -41,8 +41,8 @@ type Request struct {
 	ForAgents bool     // an agent may make it: as a query if it is read-only, and otherwise as a proposal
 
 	// Released generators sample requests and their fields from these tables, so they must not see what has been added since v0.7.
-	IsAfterV07     bool
-	FieldsAfterV07 []string
+	IsUnsampled     bool
+	UnsampledFields []string
 
 	Schema       Schema       // its fields
 	InRelease5   *Schema      // its fields in node release 5, if a later one takes more; generator 2 keeps to these

@@ -24,8 +24,8 @@ type RequestInfo struct {
 	MinSchema uint8  // the schema from which nodes serve it; 0 means all
 	About     string // what it does
 
-	InRelease5 []FieldInfo // Fields, as node release 5 takes them
-	IsAfterV07 bool        // no release up to v0.7 has it
+	InRelease5  []FieldInfo // Fields, as node release 5 takes them
+	IsUnsampled bool        // the workload collisions leaves it out; see Request
 }
 
 // FieldInfo describes one field of a request.
@@ -38,8 +38,8 @@ type FieldInfo struct {
 	Types    []string                     // of the vertices that an element may be, if the request says
 	Choices  []string                     // the only words that a text, or the items of a list, may be; nil if any will do
 
-	NamesSpace bool // it is the id of the space of another field's element
-	IsAfterV07 bool // no release up to v0.7 has it
+	NamesSpace  bool // it is the id of the space of another field's element
+	IsUnsampled bool // the workload collisions leaves it out; see Request
 }
 
 // FieldType is the type of a request's field, in words.
@@ -67,7 +67,7 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 			fields := append(describeFields(r.Schema.Required, true), describeFields(r.Schema.Optional, false)...)
 			for i, f := range fields {
 				fields[i].About = cmp.Or(r.Meanings[f.Name], app.Meanings[f.Name])
-				fields[i].IsAfterV07 = slices.Contains(r.FieldsAfterV07, f.Name)
+				fields[i].IsUnsampled = slices.Contains(r.UnsampledFields, f.Name)
 				if app.Projection != nil {
 					w := app.Projection.Writes[name]
 					fields[i].Types = w.Names[f.Name]
@@ -79,7 +79,7 @@ func (c *Catalog) Describe() (list []RequestInfo) {
 				earlier = append(describeFields(r.InRelease5.Required, true), describeFields(r.InRelease5.Optional, false)...)
 			}
 			list = append(list, RequestInfo{
-				Name: name, App: app.Name, About: r.About, Fields: fields, InRelease5: earlier, IsAfterV07: r.IsAfterV07,
+				Name: name, App: app.Name, About: r.About, Fields: fields, InRelease5: earlier, IsUnsampled: r.IsUnsampled,
 				ReadOnly: r.ReadOnly, Remote: r.Remote, Result: r.Reads.Field, MinSchema: r.MinSchema,
 			})
 		}

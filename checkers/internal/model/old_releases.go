@@ -1,6 +1,7 @@
 package model
 
 import (
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -27,4 +28,10 @@ func (b *History) recoversPayloads(h sim.HostID, life uint32) bool {
 // leaves a stored one alone.
 func (b *History) LacksStrategy(h sim.HostID, life uint32, verify string) bool {
 	return verify == VerifyFreivalds && truth.GapIn(b.Truth.Host(h), life, truth.NoFreivalds) != nil
+}
+
+// RunsLargeTasks reports whether a host knows operands and sides above 1,024 in one of its boots.
+func (b *History) RunsLargeTasks(h sim.HostID, life uint32) bool {
+	release := truth.ReleaseIn(b.Truth.Host(h), life)
+	return feature.Operands.InSchema(release.Schema) && !release.Has(truth.NoOperands)
 }

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -95,12 +93,6 @@ func (b *History) HoldsOperand(r *Request, hash decode.Key, at time.Duration) An
 		}
 	}
 	return answer
-}
-
-// RunsLargeTasks reports whether a host knows operands and sides above 1,024 in one of its boots.
-func (b *History) RunsLargeTasks(h sim.HostID, life uint32) bool {
-	release := truth.ReleaseIn(b.Truth.Host(h), life)
-	return feature.Operands.InSchema(release.Schema) && !release.Has(truth.NoOperands)
 }
 
 // TaskSpecIn is TaskSpecOf for the release that has taken a request.

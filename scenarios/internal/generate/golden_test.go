@@ -94,7 +94,7 @@ func TestVersion3KeepsItsRequests(t *testing.T) {
 // hashRequests returns a line for each request of a node release, with the hash of its fields.
 func hashRequests(release uint8) (lines []string) {
 	for _, r := range checkers.Requests() {
-		if r.MinSchema > release || r.IsAfterV07 {
+		if r.MinSchema > release || r.IsUnsampled {
 			continue
 		}
 		if release == wire.V5 {
@@ -102,7 +102,7 @@ func hashRequests(release uint8) (lines []string) {
 		}
 		fields := sha256.New()
 		for _, f := range r.Fields {
-			if !f.NamesSpace && !f.IsAfterV07 { // the workload leaves these out
+			if !f.NamesSpace && !f.IsUnsampled { // the workload leaves these out
 				fmt.Fprintln(fields, f.Name, f.Type, f.Required, f.Types, f.Choices)
 			}
 		}

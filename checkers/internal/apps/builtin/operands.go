@@ -19,7 +19,7 @@ func addOperand() apps.Request {
 		Meanings:      apps.Meanings{"data": "the right factor of a matrix product, or the vectors of cosine.topk; at most 128 MiB"},
 		RequestTraits: model.RequestTraits{ReadOnly: true},
 		Schema:        apps.Schema{Required: apps.Fields{"data": apps.BytesUpTo(model.MaxOperand)}, Strict: true},
-		IsAfterV07:    true,
+		IsUnsampled:   true,
 		MinSchema:     feature.Operands.Release(),
 		Precondition:  operandCanBeAdded,
 	}
@@ -35,7 +35,7 @@ func removeOperand() apps.Request {
 		},
 		RequestTraits: model.RequestTraits{ReadOnly: true},
 		Schema:        apps.Schema{Optional: apps.Fields{"operand": apps.BytesOf(32), "all": apps.Boolean}, Strict: true},
-		IsAfterV07:    true,
+		IsUnsampled:   true,
 		MinSchema:     feature.Operands.Release(),
 		Precondition:  operandCanBeRemoved,
 	}

@@ -16,7 +16,7 @@ type request = checkers.RequestInfo
 // applications have no spaces.
 var requests = sync.OnceValue(func() []request {
 	all := slices.DeleteFunc(checkers.Requests(), func(r request) bool {
-		if r.IsAfterV07 { // a further request would change what stored plans do
+		if r.IsUnsampled { // a further request would change what stored plans do
 			return true
 		}
 		// These need a user's secret, or hosts that are beacons. The workloads move and finality make the last two.
@@ -48,7 +48,7 @@ var requests = sync.OnceValue(func() []request {
 
 // withinSpace returns the fields that a Collider may give. It knows only its own space, and keeps to the fields of v0.7.
 func withinSpace(fields []checkers.FieldInfo) []checkers.FieldInfo {
-	return slices.DeleteFunc(slices.Clone(fields), func(f checkers.FieldInfo) bool { return f.NamesSpace || f.IsAfterV07 })
+	return slices.DeleteFunc(slices.Clone(fields), func(f checkers.FieldInfo) bool { return f.NamesSpace || f.IsUnsampled })
 }
 
 // requestsUpTo returns those of requests that a node release serves.

@@ -12,12 +12,12 @@ import (
 // checkInputs has the requester refuse an empty input of "mix".
 func (g *taskStage) checkInputs() {
 	info := g.requester.cfg.Kernels["mix"]
-	info.Check = func(input []byte) error {
+	info.Check = new(step.InputCheck(func(input []byte) error {
 		if len(input) == 0 {
 			return errors.New("mix: it must not be empty")
 		}
 		return nil
-	}
+	}))
 	g.requester.cfg.Kernels["mix"] = info
 }
 

@@ -33,7 +33,7 @@ type operandStage struct {
 func newOperandStage(t testing.TB, workers int) *operandStage {
 	g := &operandStage{taskStage: newTaskStageOf(t, wire.Newest, workers), chunksStored: map[*byte]bool{}}
 	info := g.requester.cfg.Kernels["mix"]
-	info.CheckLarge = func(_, _ []byte, _ bool) error { return nil }
+	info.CheckLarge = new(step.LargeCheck(func(_, _ []byte, _ bool) error { return nil }))
 	g.requester.cfg.Kernels["mix"] = info
 	g.intercept = func(p *peer, e step.Effect) bool {
 		switch e := e.(type) {

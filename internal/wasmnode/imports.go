@@ -31,7 +31,7 @@ func (h hostFunctions) checkInput(job string, input []byte) string {
 	if check == nil {
 		return ""
 	}
-	if err := check(input); err != nil {
+	if err := (*check)(input); err != nil {
 		return err.Error()
 	}
 	return ""
@@ -43,7 +43,7 @@ func (h hostFunctions) checkLargeInput(job string, input, operand []byte, isNew 
 	if check == nil {
 		return job + " takes no operand"
 	}
-	if err := check(input, operand, isNew); err != nil {
+	if err := (*check)(input, operand, isNew); err != nil {
 		return err.Error()
 	}
 	return ""

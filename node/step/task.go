@@ -10,9 +10,9 @@ type KernelInfo struct {
 	Iterable  bool    // an output is a valid input, so that a task may have many steps
 	Unstable  bool    // honest devices can disagree beyond any tolerance, so a difference is no evidence
 
-	Check InputCheck `cbor:"-" json:"-"` // nil if only computing the job shows whether its input is valid
-
-	CheckLarge LargeCheck `cbor:"-" json:"-"` // nil unless the job takes an operand
+	// These are pointers so that programs can still compare two KernelInfos.
+	Check      *InputCheck `cbor:"-" json:"-"` // nil if only computing the job shows whether its input is valid
+	CheckLarge *LargeCheck `cbor:"-" json:"-"` // nil unless the job takes an operand
 }
 
 // InputCheck returns the error with which every device would refuse a job's input, or nil. It depends on nothing else, and takes

@@ -16,7 +16,7 @@ func KernelsWith(kernels *gpu.Set) map[string]step.KernelInfo {
 	for _, k := range kernels.All() {
 		info := describe(k)
 		if k.IsCustom {
-			info.Check = jobinput.OfKernel(k)
+			info.Check = new(jobinput.OfKernel(k))
 		}
 		table[k.Name] = info
 	}

@@ -17,11 +17,11 @@ func WithChecks(table map[string]step.KernelInfo) map[string]step.KernelInfo {
 	}
 	checked := make(map[string]step.KernelInfo, len(table))
 	for name, info := range table {
-		if info.Check == nil {
-			info.Check = ofBuiltIn(name)
+		if check := ofBuiltIn(name); info.Check == nil && check != nil {
+			info.Check = &check
 		}
 		if gpu.HasShapes(name) {
-			info.CheckLarge = ofLarge(name)
+			info.CheckLarge = new(ofLarge(name))
 		}
 		checked[name] = info
 	}

@@ -34,15 +34,15 @@ func createChecking(n uint64) uint64 {
 // leaveChecksToHost lets the host check the jobs' inputs, since it has the compute kernels.
 func leaveChecksToHost(kernels map[string]step.KernelInfo) {
 	for job, info := range kernels {
-		info.Check = func(input []byte) error {
+		info.Check = new(step.InputCheck(func(input []byte) error {
 			message := make([]byte, maxMessage)
 			return errorOf(message[:checkInput(job, address(input), uint32(len(input)), address(message), maxMessage)])
-		}
-		info.CheckLarge = func(input, operand []byte, isNew bool) error {
+		}))
+		info.CheckLarge = new(step.LargeCheck(func(input, operand []byte, isNew bool) error {
 			message := make([]byte, maxMessage)
 			n := checkLargeInput(job, address(input), uint32(len(input)), address(operand), uint32(len(operand)), isNew, address(message), maxMessage)
 			return errorOf(message[:n])
-		}
+		}))
 		kernels[job] = info
 	}
 }

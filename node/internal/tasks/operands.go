@@ -176,7 +176,7 @@ func (ts *Tasks) prepareLarge(l *journal.Log, k step.KernelInfo, spec *Spec) (o 
 	if isNew {
 		ts.out.Cost += op.HashCost(o.Size())
 	}
-	if err := k.CheckLarge(spec.Input, o.Data(), isNew); err != nil {
+	if err := (*k.CheckLarge)(spec.Input, o.Data(), isNew); err != nil {
 		return nil, fmt.Errorf("input: %w", err)
 	}
 	if isNew {

@@ -113,7 +113,7 @@ func checkInput(k step.KernelInfo, s *Spec) error {
 	if k.Check == nil || s.IsLarge { // see prepareLarge
 		return nil
 	}
-	if err := k.Check(s.Input); err != nil {
+	if err := (*k.Check)(s.Input); err != nil {
 		return fmt.Errorf("input: %w", err)
 	}
 	return nil

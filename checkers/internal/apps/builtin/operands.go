@@ -85,7 +85,7 @@ func largeTaskCanRun(f *apps.Facts, r *model.Request, spec *model.TaskSpec) (why
 		operand decode.Key
 	}
 	valid := apps.StateOf[map[use]bool](f)
-	if err := check(spec.Input, f.History.OperandData(hash), !valid[use{spec.Name, hash}]); err != nil {
+	if err := (*check)(spec.Input, f.History.OperandData(hash), !valid[use{spec.Name, hash}]); err != nil {
 		return fmt.Sprintf("its input is invalid (%v)", err), false
 	}
 	valid[use{spec.Name, hash}] = true

@@ -231,7 +231,7 @@ func invalidInput(f *apps.Facts, r *model.Request, spec *model.TaskSpec) string 
 	if check == nil {
 		return ""
 	}
-	err := check(spec.Input)
+	err := (*check)(spec.Input)
 	if err == nil || !checksInputs(f.History, r) {
 		return ""
 	}

@@ -217,6 +217,12 @@ func settingCases() map[string][]settingCase {
 			{want: takesEffect, values: "16 64", keys: someTasks},
 			{want: isUnused, values: "16 64", keys: optional, others: "kernel=2"},
 		},
+		"shape": {
+			{want: takesEffect, values: "2x3x4 4x3x2", keys: "groups: [{name: a, role: owner, device: laptop}], duration: 14s, " +
+				"work: {kind: tasks, requesters: a, workers: a, tasks: 2}"},
+			{want: isUnused, values: "2x3x4 4x3x2", keys: "groups: [{name: a, role: owner, device: laptop}], duration: 14s, " +
+				"work: [{kind: chat, groups: a, operations: 5}, {kind: tasks, requesters: a, workers: a, tasks: 2, optional: true}]", others: "kernel=2"},
+		},
 		"trace": {{want: takesEffect, values: "generated trace.json", keys: trace}},
 		"limit": {{want: takesEffect, values: "200 250", keys: trace}},
 		"near":  {{want: takesEffect, values: "0s 200ms", keys: trace}},

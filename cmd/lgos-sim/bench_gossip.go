@@ -93,6 +93,9 @@ func scenarioHash(cmd *cobra.Command) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if cmd.Name() == "tasks" {
+		return bench.TasksScenarioHash(s)
+	}
 	return bench.ScenarioHash(s)
 }
 

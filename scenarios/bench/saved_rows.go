@@ -86,7 +86,13 @@ func SplitSaved(rows []results.Measure) (s SavedRows) {
 func ScenarioHash(s scenarios.Scenario) (string, error) {
 	work, _ := broadcastsOf(&s)
 	s.Work = []scenarios.Work{{Spec: &work}}
-	s.About, s.Steps, s.Assert, s.Expect, s.Published, s.Promises = "", nil, nil, nil, nil, nil
+	s.Steps, s.Promises = nil, nil
+	return TasksScenarioHash(s)
+}
+
+// TasksScenarioHash is ScenarioHash for bench tasks, which runs all of a scenario's workloads and steps.
+func TasksScenarioHash(s scenarios.Scenario) (string, error) {
+	s.About, s.Assert, s.Expect, s.Published = "", nil, nil, nil
 	plan, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1, Device: "cpu"})
 	if err != nil {
 		return "", err

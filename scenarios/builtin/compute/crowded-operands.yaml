@@ -4,7 +4,7 @@
 # one.
 # It covers TASK-1, TASK-3, SEC-1, NODE-4, I22.
 about: >-
-  In a sealed space, workers with little room keep operands while a disk is damaged. Each must stay within its limit, and compute
+  Workers with little room keep operands in a sealed space. A disk is damaged. Each worker must stay within its limit, and compute
   only with the right bytes.
 nodes: 10
 duration: 24s

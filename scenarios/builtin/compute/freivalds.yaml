@@ -5,7 +5,7 @@
 # one.
 # It covers TASK-3, SEC-3, I23, I25.
 about: >-
-  Half of the workers collude on matrix products: some alter a single element, and some use the wrong operand. Freivalds' test must accept no
+  Half of the workers collude on matrix products. Some alter a single element, and some use the wrong operand. Freivalds' test must accept no
   wrong result, and convict only those workers.
 nodes: 20
 network: {jitter: 0.2, loss: 0.005}

@@ -32,9 +32,16 @@ func TestProportion(t *testing.T) {
 
 // A clique gets past a quorum about as often as the formula says, and adaptive replication undoes what it got past.
 func TestTasks(t *testing.T) {
-	table, err := Tasks(TasksOptions{Strategies: []string{"quorum-2", "adaptive"}, Byzantine: []float64{0.3}, Cheat: []float64{1}, Workers: 20, Tasks: 300, Repeat: 1, Seed: 1})
-	if err != nil {
-		t.Fatal(err)
+	var table TasksTable
+	for _, c := range []struct {
+		strategy string
+		runs     int
+	}{{"quorum-2", 3}, {"adaptive", 1}} {
+		part, err := Tasks(TasksOptions{Strategies: []string{c.strategy}, Byzantine: []float64{0.3}, Cheat: []float64{1}, Workers: 20, Tasks: 300, Repeat: c.runs, Seed: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		table.Rows = append(table.Rows, part.Rows...)
 	}
 	quorum, adaptive := table.Rows[0], table.Rows[1]
 	// The formula draws with replacement, and nodes without: of the 1,140 triples of 20 workers, 230 have two of the 6 cheaters.

@@ -33,7 +33,8 @@ func (b *builder) waiverOf(v sim.Verdict) string {
 	if why == "" && v.Checker == "durability" && v.Outcome == sim.Vacuous && !asked {
 		return b.tooFewReplicas()
 	}
-	if why == "" && v.Outcome == sim.Vacuous && (v.Checker == "overlay" || v.Checker == "conservation") && b.hasOnlyLeaves() {
+	needsMesh := v.Checker == "overlay" || v.Checker == "conservation"
+	if why == "" && v.Outcome == sim.Vacuous && needsMesh && b.hasOnlyLeaves() {
 		return "the scenario has no mesh, since at most one host of each space is not a leaf"
 	}
 	if why == "" && v.Checker == "history" && v.Outcome == sim.Vacuous && b.isExternalStory() {

@@ -184,7 +184,8 @@ func (v *privateTasks) checkDenial(h *taskHost, t *task, r *model.Request, code 
 
 func (v *privateTasks) mayBeForgotten(h *taskHost, t *task) bool {
 	isTooNew := v.lacksStrategy(t) || v.lacksLargeTasks(t)
-	return v.History.MayHaveLostDisk(t.host, t.at) || t.state != taskOpen && h.keepsMany() || v.goesWithErasure(t) || isTooNew
+	mayBeEvicted := t.state != taskOpen && h.keepsMany()
+	return v.History.MayHaveLostDisk(t.host, t.at) || mayBeEvicted || v.goesWithErasure(t) || isTooNew
 }
 
 // goesWithErasure reports whether a requester may have forgotten a task, because it has erased text since.

@@ -122,7 +122,8 @@ func (v *privateTasks) notePiece(e *sim.Event, h *taskHost, s *model.Space, m *d
 func (v *privateTasks) onChunkFrame(e *sim.Event, conn step.Conn, frame []byte) {
 	f, ok := decode.OpenChunkFrame(frame)
 	h, p := &v.hosts[e.Host], v.pieces[f.ID]
-	if !ok || !h.up || p == nil || !p.isHonest || f.Index*chunkBytes >= p.size {
+	isOfHonestOperand := ok && p != nil && p.isHonest && f.Index*chunkBytes < p.size
+	if !h.up || !isOfHonestOperand {
 		return
 	}
 	if out, isSent := e.Effect.(*step.Send); isSent {

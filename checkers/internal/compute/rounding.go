@@ -116,7 +116,10 @@ func (v *privateTasks) isAccusedOfRounding(c *conviction) bool {
 		}
 		x, ok := v.openEvidence(o)
 		worker, referee := v.History.Ops[decode.ToKey(x.Worker)], v.History.Ops[decode.ToKey(x.Referee)]
-		if !ok || worker == nil || referee == nil || v.accused(x) != c.spaceIdentity || x.Claim.Job.Name != gpu.MatMul {
+		if !ok || worker == nil || referee == nil {
+			return false
+		}
+		if v.accused(x) != c.spaceIdentity || x.Claim.Job.Name != gpu.MatMul {
 			return false
 		}
 		isGenuine := jobOf(&x.Claim.Job) == jobOf(&x.Ruling.Job) && verifyClaim(c.space, &x.Claim) && verifyClaim(c.space, &x.Ruling)

@@ -10,8 +10,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/gpu"
 )
 
-// MaxTries is the number of attempts at a job by itself. It is limited because the job may be what crashes the device.
-const MaxTries = 3
+// maxTries is the number of attempts at a job by itself. It is limited because the job may be what crashes the device.
+const maxTries = 3
 
 // Limits of a submission that jobs share. Sharing saves a fixed cost, which no longer matters beyond them.
 const (
@@ -111,12 +111,12 @@ func (q *Queue) runBatch(batch []*pending) {
 }
 
 func (q *Queue) submitAlone(p *pending) (err error) {
-	for range MaxTries {
+	for range maxTries {
 		if err = q.submit([]*pending{p}); !errors.Is(err, ErrLost) {
 			return err
 		}
 	}
-	return fmt.Errorf("failed after %d attempts: %w", MaxTries, err)
+	return fmt.Errorf("failed after %d attempts: %w", maxTries, err)
 }
 
 func (q *Queue) submit(batch []*pending) error {

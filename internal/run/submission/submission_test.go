@@ -217,7 +217,7 @@ func TestAJobThatCrashesTheDeviceCostsTheOthersOnlyARetry(t *testing.T) {
 				t.Errorf("the poisonous job: %v", err)
 			}
 		})
-		if want := append([]int{3}, slices.Repeat([]int{1}, 2+MaxTries)...); !slices.Equal(jobs, want) {
+		if want := append([]int{3}, slices.Repeat([]int{1}, 2+maxTries)...); !slices.Equal(jobs, want) {
 			t.Errorf("want submissions of %v jobs, got %v", want, jobs)
 		}
 	})

@@ -105,7 +105,8 @@ func randomPart(kernel string, fields map[string]any, isDivided, wantsOperand bo
 		return nil, fmt.Errorf("shape: %w", err)
 	}
 	seed, isNumber := number(fields["seed"])
-	if fields["seed"] != nil && (!isNumber || seed != math.Trunc(seed) || seed < 0 || seed > math.MaxUint32) {
+	isValidSeed := isNumber && seed == math.Trunc(seed) && seed >= 0 && seed <= math.MaxUint32
+	if fields["seed"] != nil && !isValidSeed {
 		return nil, fmt.Errorf("seed: %s is not a whole number from 0 to %d", format(fields["seed"], shortHex), uint32(math.MaxUint32))
 	}
 	_, operandSize, _ := shape.Sizes(kernel)

@@ -86,6 +86,7 @@ See docs/guide/ci.md for an introduction, and docs/reference/ci.md for the detai
 	fs.StringVar((*string)(&f.Performance), "performance", string(ci.PerformanceOn), "`MODE` of the comparison of delays and bytes: on, off,\nor only (no plans, scenarios or sweep)")
 	fs.StringVar(&f.base, "base", "", "do not count failures that `REV` has too:\na git revision or an lgos-sim binary")
 	fs.BoolVar(&f.undirected, "undirected", false, "do not direct the search at the changes since --base")
+	fs.BoolVar(&f.SkipTests, "skip-tests", false, "do not run the short tests of the packages changed since --base")
 	fs.StringVar(&f.Corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --base, otherwise filled")
 	fs.StringVar(&f.annotations, "annotations", "auto", "`FORMAT` of annotations: github, none,\nor auto (github if $GITHUB_ACTIONS is true)")
 	acceptAliases(cmd, map[string]string{"repeat-share": "repeat", "runs": "seeds"})
@@ -93,7 +94,7 @@ See docs/guide/ci.md for an introduction, and docs/reference/ci.md for the detai
 		{"What to test", "commit seed plans nodes against against-share allow-exec exec-folder"},
 		{"Time and resources", "budget seeds shard jobs max-mem repeat"},
 		{"What fails the job", "base known enforce strict"},
-		{"Directed search", "corpus undirected"},
+		{"Directed search", "corpus skip-tests undirected"},
 		{"Comparison with an earlier build", "compare performance fail-slower"},
 		{"Output", "out annotations"},
 	})
@@ -143,7 +144,7 @@ func (f *ciFlags) test(cmd *cobra.Command, p *printer, args []string) (*ci.Repor
 		return nil, err
 	}
 	warnOfIgnored(cmd,
-		noEffect{f.onlyPerformance(), "seeds plans known repeat base undirected corpus against against-share enforce", "with --performance only"},
+		noEffect{f.onlyPerformance(), "seeds plans known repeat base undirected skip-tests corpus against against-share enforce", "with --performance only"},
 		noEffect{f.onlyPerformance() && len(args) == 0, "nodes", "with --performance only, unless you name scenarios"},
 		noEffect{len(args) > 0 && f.plans == "" && !slices.ContainsFunc(args, isBuiltIn), "enforce", "on your files, which have the key enforce"},
 		noEffect{f.Seed == 0, "seed", "because 0 stands for the commit's seed"},

@@ -104,6 +104,7 @@ func TestDirectedSearch(t *testing.T) {
 	swept := t.TempDir()
 	got := c.run(exitFail, binary, "sweep", "--directed", "--seeds", "20", "-j", "1", "--out", swept)
 	checkDirectedPage(t, swept)
+	requireMatches(t, got, `^tests   Test\w+`, `^effort  catch-up`)
 	const neverTrue = "^gap     node/replica/replica.go:\\d+: `r.cfg.Receipts < -5` was never true$"
 	requireMatches(t, got, `^ +durability/receipt-quorum: `, neverTrue, `[1-9] made a\s+difference\s+there`, `^lines   2 of 3 changed lines`, unreached, `^fail .* 1 fail`)
 	plan := regexp.MustCompile(`replay  lgos-sim replay (.*)`).FindStringSubmatch(got)[1]
@@ -126,7 +127,7 @@ func TestDirectedSearch(t *testing.T) {
 	const budget = 100 * time.Second
 	c.write(file, strings.Replace(string(text), correct, strings.Replace(edited, "+1", "+0", 1), 1))
 	c.run(exitPass, "go", "build", "-buildvcs=false", "-ldflags", "-s -w", "-o", binary, "./cmd/lgos-sim")
-	c.run(exitPass, binary, "sweep", "--directed", "--since", "HEAD~1", "--seeds", "2", "-j", "1", "--out", t.TempDir()) // it compiles the probes
+	c.run(exitPass, binary, "sweep", "--directed", "--skip-tests", "--since", "HEAD~1", "--seeds", "2", "-j", "1", "--out", t.TempDir()) // it compiles the probes
 	began := time.Now()
 	got = c.run(exitPass, binary, append(common, "--shard", "200/200", "--budget", budget.String())...)
 	requireMatches(t, got, `^runs    [1-9].* as expected`, `^search  directed, .* [1-9]\d* reached the change`, `^sweep   [1-9]`, unreached)
@@ -148,6 +149,8 @@ func TestDirectedMistakes(t *testing.T) {
 		"mutants . --directed":                    "--directed needs --generated",
 		"mutants . --generated 5 --corpus c":      "--corpus needs --directed",
 		"mutants . --generated 5 --cpu 10ms":      "give whole seconds",
+		"sweep --skip-tests":                      "--skip-tests needs --directed",
+		"mutants . --generated 5 --skip-sweep":    "--skip-sweep needs --directed",
 		"sweep --since HEAD":                      "--since needs --directed",
 		"sweep --directed --since=":               "give a git revision",
 		"ci calm-day --corpus c --commit 0123456": "remove the flag or the names",

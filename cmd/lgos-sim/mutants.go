@@ -107,6 +107,7 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 	fs.IntVar(&generated.Generator, "generator", 0, "with --generated: `VERSION` of the generator (default: the newest)")
 	fs.DurationVar(&generated.CPU, "cpu", 0, "with --generated: the most CPU `TIME` of one search")
 	fs.BoolVar(&generated.Directed, "directed", false, "with --generated: compare a directed search with the sweep")
+	fs.BoolVar(&generated.SkipSweep, "skip-sweep", false, "with --directed: make only the directed search")
 	fs.StringVar(&generated.Corpus, "corpus", "", "with --directed: `FOLDER` that sweep --corpus has filled")
 	fs.BoolVar(&auto, "auto", false, "generate mutants with mutation operators")
 	fs.IntVar(&a.Sample, "sample", 200, "with --auto: test up to `N` edits per package;\nwith --generated, if given: that many mutants")
@@ -168,7 +169,7 @@ func checkMutantMode(cmd *cobra.Command, auto bool) error {
 		{shrink, []string{"baseline-at-kill"}, "cannot be combined with --shrink"},
 		{!auto, []string{"seeds", "skip-tests", "dry-run", "explained", "history"}, "needs --auto"},
 		{!generated, []string{"generator", "cpu", "directed"}, "needs --generated"},
-		{!directed, []string{"corpus"}, "needs --directed"},
+		{!directed, []string{"corpus", "skip-sweep"}, "needs --directed"},
 		{!auto && !generated, []string{"seed", "score", "sample"}, "needs --auto or --generated"},
 	} {
 		i := slices.IndexFunc(rule.flags, cmd.Flags().Changed)

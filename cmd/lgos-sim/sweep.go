@@ -53,6 +53,7 @@ type sweepFlags struct {
 	noExcuse         noExcuseFlag
 	enforce          enforceFlag
 	directed         bool
+	skipTests        bool
 	since, corpus    string
 }
 
@@ -99,6 +100,7 @@ See docs/guide/sweeps.md for an introduction, and docs/reference/sweeps.md for t
 	_ = fs.MarkHidden("in-process") // it fails only if the flag is missing
 	fs.BoolVar(&f.directed, "directed", false, "search where node/ was edited, until a run fails")
 	fs.StringVar(&f.since, "since", "HEAD", "with --directed: count the edits since the merge base\nwith `REV`")
+	fs.BoolVar(&f.skipTests, "skip-tests", false, "with --directed: skip the changed packages' short tests")
 	fs.StringVar(&f.corpus, "corpus", "", "`FOLDER` that says which runs reach which functions:\nread with --directed, otherwise filled")
 	fs.BoolVar(&f.strict, "strict", false, strictUsage)
 	fs.StringArrayVar(&f.set, "set", nil, "override a setting of the scenarios, as `KEY=VALUE`")
@@ -119,7 +121,7 @@ See docs/guide/sweeps.md for an introduction, and docs/reference/sweeps.md for t
 		{"What to run", "seed focused theme nodes max-nodes set against against-share allow-exec fresh generator only"},
 		{"When to stop", "for runs seeds fail-fast"},
 		{"What fails a run", "enforce no-excuse strict repeat-share repeat"},
-		{"Directed search", "directed since corpus"},
+		{"Directed search", "directed since skip-tests corpus"},
 		{"Output and history", "out explain verbose history resume"},
 		{"Workers", "jobs max-mem ahead interrupt-code nats replicas creds tls-ca tls-cert tls-key"},
 	})

@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gotest"
 	"github.com/lifegraph-os/lgos-sim/internal/text/shell"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
@@ -29,6 +30,8 @@ func (f *sweepFlags) checkProbed(cmd *cobra.Command, args []string) error {
 	switch {
 	case cmd.Flags().Changed("since") && !f.directed:
 		return errors.New("--since needs --directed")
+	case f.skipTests && !f.directed:
+		return errors.New("--skip-tests needs --directed")
 	case !f.probes():
 		return nil
 	case f.since == "":
@@ -78,6 +81,7 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 		return fmt.Errorf("%s: %w", flag, err)
 	}
 	defer d.Close()
+	tests := f.shortTests(ctx, p, d)
 	var unsaved error
 	var findings []triage.Finding
 	bounds := search.DirectedSearch{Runs: o.Runs, For: o.For, Ahead: o.Ahead, Limits: o.Limits}
@@ -100,14 +104,33 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	}
 	s := d.Summary()
 	outcome, why := probedOutcome(&s, ctx.Err() != nil)
+	if tests.Failed() {
+		outcome, why = results.Fail, ""
+	}
 	page := f.directedPage(&s, findings, outcome, why)
+	if tests.Failed() {
+		page.Warnings = append(page.Warnings, "Short tests: "+tests.String()+".")
+	}
 	unwritten := page.Coverage.AddDirectedWarnings(&s, f.directedCommand, func(rule string) string {
 		return filepath.Join(f.out, fmt.Sprintf("directed-%d-warning-%s", f.seed, rule))
 	})
 	unwritten = firstError(unwritten, f.writePage(ctx, p, page, o.Limits, d.ChangedLines(ctx)))
 	p.ruleWarnings(&page.Coverage)
-	f.printProbed(p, &s, outcome)
+	f.printProbed(p, &s, tests, outcome)
 	return firstError(unwritten, exitFor(outcome, why))
+}
+
+// shortTests runs and prints those of the changed packages. The search follows even if they fail, since it may add a run to replay.
+func (f *sweepFlags) shortTests(ctx context.Context, p *printer, d *search.Director) *gotest.Result {
+	if !f.directed || f.skipTests {
+		return nil
+	}
+	tests := d.RunShortTests(ctx)
+	if tests != nil {
+		p.row("tests   ", tests.String())
+		fmt.Fprint(p, tests.Details())
+	}
+	return tests
 }
 
 // directedCommand returns the command that repeats a run of a directed search from its recipe.
@@ -156,7 +179,7 @@ func probedOutcome(s *search.DirectedSummary, interrupted bool) (_ results.Outco
 	return results.Pass, ""
 }
 
-func (f *sweepFlags) printProbed(p *printer, s *search.DirectedSummary, outcome results.Outcome) {
+func (f *sweepFlags) printProbed(p *printer, s *search.DirectedSummary, tests *gotest.Result, outcome results.Outcome) {
 	if s.Lines > 0 {
 		p.row("lines   ", s.LinesText())
 	}
@@ -169,7 +192,11 @@ func (f *sweepFlags) printProbed(p *printer, s *search.DirectedSummary, outcome 
 	if shares := s.SharesText(); shares != "" {
 		p.row("effort  ", shares)
 	}
-	p.row(p.mark(outcome, 8), s.RunsText())
+	total := s.RunsText()
+	if tests.Failed() {
+		total = "short tests fail; " + total
+	}
+	p.row(p.mark(outcome, 8), total)
 	p.row("cost    ", fmt.Sprintf("%s, %s of CPU, without the build", results.Span(results.Seconds(s.Wall)), results.Span(results.Seconds(s.CPU))))
 	f.printPageName(p)
 }

@@ -9,11 +9,13 @@ import (
 	"runtime"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/mod/modfile"
 
 	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gotest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
@@ -31,21 +33,21 @@ type DirectedOptions struct {
 	Say    func(string)
 }
 
-// Director searches where the node has changed. It builds the working folder's source with a probe in each changed block, learns
-// which kinds of runs reach them or make a difference there, makes more of those, and varies them.
+// Director searches where the node has changed. It builds the working folder's source with a probe in each changed block. It
+// begins with the owners of the changed files, learns which other kinds of runs make a difference there, and makes more of those.
 type Director struct {
-	o         DirectedOptions
-	change    change.Change
-	functions []string // the names of the function probes, while it fills a corpus
-	execute   func(context.Context, probed.Request) (*probed.Result, error)
-	children  *probed.Pool
-	temp      string
+	o          DirectedOptions
+	change     change.Change
+	functions  []string // the names of the function probes, while it fills a corpus
+	execute    func(context.Context, probed.Request) (*probed.Result, error)
+	children   *probed.Pool
+	root, temp string
+	confirmed  atomic.Bool // a run that reaches the change has been repeated in this process
 
-	mu        sync.Mutex // guards the rest, while plans and scenarios run in parallel
-	ran       []bool     // by block
-	given     []*subject // the plans and scenarios that reach the change, in no order
-	sum       DirectedSummary
-	confirmed bool // a run that reaches the change has been repeated in this process
+	mu       sync.Mutex // guards the rest, while plans and scenarios run in parallel
+	ran      []bool     // by block
+	lineRuns []int      // by changed line: the runs that have executed it
+	sum      DirectedSummary
 }
 
 // NewDirector builds the probes. Its error says in one line why there can be no directed search. Close the result.
@@ -72,7 +74,7 @@ func buildDirector(w *mutantBuilder, o DirectedOptions) (*Director, error) {
 		return nil, err
 	}
 	d := newDirector(o, node.change)
-	d.functions, d.temp = node.functions, w.temp
+	d.functions, d.root, d.temp = node.functions, w.root, w.temp
 	d.children.Binary = filepath.Join(w.temp, "probed.exe") // Windows needs the suffix
 	flags := []string{"-ldflags", "-s -w"}
 	if !w.cgo {
@@ -92,15 +94,10 @@ func newDirector(o DirectedOptions, c *change.Change) *Director {
 	if o.Jobs <= 0 {
 		o.Jobs = runtime.GOMAXPROCS(0)
 	}
-	d := &Director{o: o, change: *c, ran: make([]bool, len(c.Blocks)), children: &probed.Pool{}}
+	d := &Director{o: o, change: *c, ran: make([]bool, len(c.Blocks)), lineRuns: make([]int, len(c.Lines)), children: &probed.Pool{}}
 	d.execute = d.children.Run
 	d.sum.Tally, d.sum.Effort = map[results.Outcome]int{}, map[string]float64{}
-	for _, e := range c.Expressions {
-		if e.Differs != change.NoBlock {
-			d.sum.Compared++
-		}
-	}
-	d.sum.Files = changedFiles(c)
+	d.sum.Compared, d.sum.Files = len(c.ComparedFunctions()) > 0, changedFiles(c)
 	return d
 }
 
@@ -173,19 +170,13 @@ func (d *Director) probe(ctx context.Context, q probed.Request) (*probed.Result,
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.sum.CPU += r.CPU
-	for _, reach := range r.Reached {
-		d.ran[reach.Block] = true
-	}
-	for _, block := range r.Setup {
-		d.ran[block] = true
-	}
+	d.countReach(r)
 	return r, nil
 }
 
-// RunPlan is like p.Run, of whose settings only Limits and Stop may be set, but the outcome may have only its Record and Plan. If the
-// run passes and reaches the change, Search will vary it. The name is for messages.
-func (d *Director) RunPlan(name string, p *scenarios.PlanFile, set scenarios.Settings) (*scenarios.Outcome, error) {
-	return d.runGiven(&subject{name: name, scenario: name}, p, set, p.Run)
+// RunShortTests runs the short tests of the packages that have changed.
+func (d *Director) RunShortTests(ctx context.Context) *gotest.Result {
+	return gotest.Short(ctx, d.root, d.change.EditedFolders(), d.o.Jobs)
 }
 
 // RunScenario is to scenarios.Run what RunPlan is to PlanFile.Run.
@@ -195,13 +186,12 @@ func (d *Director) RunScenario(s scenarios.Scenario, set scenarios.Settings) (*s
 	if err != nil {
 		return plain(set)
 	}
-	x := &subject{name: fmt.Sprintf("%s@%d", s.Name, set.Seed), scenario: s.Name}
-	return d.runGiven(x, p, set, plain)
+	return d.RunPlan(fmt.Sprintf("%s@%d", s.Name, set.Seed), p, set, plain)
 }
 
-// runGiven runs a plan with probes. It leaves to plain, which runs in this process, whatever the child cannot run and every verdict
-// that may become a finding.
-func (d *Director) runGiven(x *subject, p *scenarios.PlanFile, set scenarios.Settings, plain func(scenarios.Settings) (*scenarios.Outcome, error)) (*scenarios.Outcome, error) {
+// RunPlan runs a plan with probes, within the Limits and the Stop of set. The outcome may have only its Record and Plan. It leaves to
+// plain, which runs in this process, whatever the child cannot run and every verdict that may become a finding. The name is for messages.
+func (d *Director) RunPlan(name string, p *scenarios.PlanFile, set scenarios.Settings, plain func(scenarios.Settings) (*scenarios.Outcome, error)) (*scenarios.Outcome, error) {
 	text, err := p.Bytes()
 	if err != nil {
 		return plain(set)
@@ -215,27 +205,16 @@ func (d *Director) runGiven(x *subject, p *scenarios.PlanFile, set scenarios.Set
 	passed := r.Record.Grade().Outcome == results.Pass
 	mustRepeat := !passed && !Idle(r.Record)
 	if passed && len(r.Reached) > 0 {
-		x.learn(r)
-		mustRepeat = d.give(x)
+		mustRepeat = !d.confirmed.Swap(true)
 	}
 	if !mustRepeat {
 		return &scenarios.Outcome{Record: *r.Record, Plan: r.Plan}, nil
 	}
 	o, err := plain(set)
 	if err == nil {
-		d.agrees(x.name, r.Record, &o.Record)
+		d.agrees(name, r.Record, &o.Record)
 	}
 	return o, err
-}
-
-// give adds a run to those that Search begins with, and reports whether it is the first.
-func (d *Director) give(x *subject) (first bool) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.given = append(d.given, x)
-	first = !d.confirmed
-	d.confirmed = true
-	return first
 }
 
 // untilStopped returns a context that ends once stop, which may be nil, gives a reason.

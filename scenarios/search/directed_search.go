@@ -5,18 +5,19 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"slices"
 	"strings"
 	"sync"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
-// DirectedSearch bounds Director.Search. The choice of runs depends only on the director's options, the change, the corpus, the plans
-// and scenarios that it has run, and Ahead.
+// DirectedSearch bounds Director.Search. The choice of runs depends only on the director's options, the change, the corpus and Ahead.
 type DirectedSearch struct {
 	Runs   int           // 0 means no limit
 	For    time.Duration // start no run after this much wall time; 0 means no limit
@@ -39,8 +40,8 @@ func (d *Director) AheadPerJob() int {
 // DirectedRun is a run of a directed search that has failed, or has a warning.
 type DirectedRun struct {
 	Number   int
-	Name     string // the run that it was made from, and how that was varied
-	Scenario string // the name of that plan or scenario; empty if it was generated
+	Name     string
+	Scenario string // the name of its built-in scenario; empty if it was generated
 	Record   *results.Record
 	Plan     []byte
 
@@ -54,13 +55,12 @@ type DirectedRun struct {
 
 // directedTrial is one run of a directed search.
 type directedTrial struct {
-	number  int
-	subject *subject
-	parent  *subject // nil unless it is a variation
-	target  int      // the block for which the parent was chosen
-	build   func() (*scenarios.PlanFile, error)
-
+	DirectedRun // without its Record
 	bill
+
+	swarm  Swarm // makes it from recipe
+	recipe Recipe
+	traits []string // of its scenario, if that was generated
 
 	done   chan struct{}
 	result *probed.Result
@@ -69,7 +69,7 @@ type directedTrial struct {
 
 var (
 	errNotStarted  = errors.New("the search ended before the run began")
-	errUnbuildable = errors.New("the varied scenario has no plan")
+	errUnbuildable = errors.New("the scenario has no plan")
 )
 
 // Search makes runs until it reaches a limit or the context ends. An error means that the corpus could not be written.
@@ -101,7 +101,7 @@ func (d *Director) Search(ctx context.Context, o DirectedSearch) error {
 	for n := 0; ; {
 		for ; len(pending) < o.Ahead && (o.Runs == 0 || n < o.Runs) && mayStart(); n++ {
 			t := s.choose(n)
-			t.number, t.done = n, make(chan struct{})
+			t.done = make(chan struct{})
 			pending = append(pending, t)
 			queue <- t
 		}
@@ -123,23 +123,39 @@ func (d *Director) try(ctx context.Context, t *directedTrial, limits scenarios.L
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errUnbuildable, err)
 	}
-	return d.probe(ctx, probed.Request{Plan: t.subject.plan, Limits: limits, Brief: true})
+	return d.probe(ctx, probed.Request{Plan: t.Plan, Limits: limits, Brief: true})
 }
 
-// plan gives a trial's subject its plan, and counts the CPU time of that.
+// plan gives a trial its plan, and counts the CPU time of that. The run enforces the rules that the search's own generated runs do, also
+// if it is of a built-in scenario, or if a corpus has it from an earlier generator.
 func (d *Director) plan(t *directedTrial) error {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
-	began := threadTime()
-	p, err := t.build()
-	if err == nil {
-		d.o.relaxRules(p)
-		t.subject.plan, err = p.Bytes()
+	defer d.countThreadTime(threadTime())
+	scenario, set, _, err := t.swarm.make(t.recipe)
+	if err != nil {
+		return err
 	}
+	if t.Scenario == "" {
+		t.traits = traitsOf(&scenario)
+	} else {
+		t.Name = fmt.Sprintf("%s@%d", t.Scenario, set.Seed)
+	}
+	p, err := scenarios.NewPlan(scenario, set)
+	if err != nil {
+		return err
+	}
+	if _, isChosen := d.o.Set[conformance.Key]; !isChosen && d.o.version() >= generate.FocusedVersion {
+		spec.WarnByDefault(&p.Scenario)
+	}
+	t.Plan, err = p.Bytes()
+	return err
+}
+
+func (d *Director) countThreadTime(since time.Duration) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.sum.CPU += threadTime() - began
-	return err
+	d.sum.CPU += threadTime() - since
 }
 
 // merge waits for a run and counts it. It reports whether the search goes on.
@@ -150,7 +166,7 @@ func (d *Director) merge(ctx context.Context, s *schedule, t *directedTrial, o D
 	}
 	outcome := t.outcome()
 	if outcome == results.Unknown && t.err != nil && d.sum.Tally[outcome] == 0 {
-		d.say("%s gave no result: %v", t.subject.name, t.err)
+		d.say("%s gave no result: %v", t.Name, t.err)
 	}
 	d.count(t, outcome)
 	if t.err == nil {
@@ -162,7 +178,6 @@ func (d *Director) merge(ctx context.Context, s *schedule, t *directedTrial, o D
 	return outcome != results.Fail || o.Found(t.asRun())
 }
 
-// outcome grades a run as a generated one. Another seed need not show the failures that a scenario expects.
 func (t *directedTrial) outcome() results.Outcome {
 	switch {
 	case errors.As(t.err, new(*probed.Crash)):
@@ -172,27 +187,17 @@ func (t *directedTrial) outcome() results.Outcome {
 	case t.err != nil:
 		return results.Unknown
 	}
-	rec := t.result.Record
-	if rec.Outcome != results.Fail {
-		return rec.Outcome
-	}
-	unexpected := func(k Kind) bool { return !slices.Contains(rec.Expect, "fail "+k.Checker) }
-	if slices.ContainsFunc(Failures(rec), unexpected) {
-		return results.Fail
-	}
-	return results.Pass
+	return t.result.Record.Outcome
 }
 
 func (t *directedTrial) asRun() *DirectedRun {
-	x := t.subject
-	run := &DirectedRun{Number: t.number, Name: x.name, Scenario: x.scenario, Plan: x.plan}
-	run.SweepSeed, run.Generator, run.Recipe = x.sweep.seed, x.sweep.generator, x.recipe
+	run := new(t.DirectedRun)
 	if t.err == nil {
 		run.Record = t.result.Record
 		return run
 	}
 	run.Record, run.crashed = PanicRecord(strings.TrimSpace(t.err.Error())), true
-	p, err := scenarios.ReadPlan(results.PlanName, x.plan)
+	p, err := scenarios.ReadPlan(results.PlanName, t.Plan)
 	if err == nil {
 		rec := run.Record
 		rec.Scenario, rec.About, rec.Build = p.Scenario.Name, p.Scenario.About, scenarios.Build()

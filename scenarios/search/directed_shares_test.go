@@ -2,10 +2,12 @@ package search
 
 import (
 	"math"
+	"strings"
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/source/change"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/owners"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 )
 
@@ -18,15 +20,16 @@ const (
 // timeShares makes a schedule choose runs that are not made, and returns each source's part of the time. reaches
 // gets the source and the number of its run.
 func timeShares(reaches func(source string, n int) []int) map[string]float64 {
-	c := &change.Change{Blocks: []change.Block{statementBlock: {Kind: change.Reach}, differenceBlock: {Kind: change.Difference}}}
+	return timeSharesIn("", 1500, reaches)
+}
+
+// timeSharesIn is timeShares for a change in a file, which may have owners.
+func timeSharesIn(file string, runs int, reaches func(source string, n int) []int) map[string]float64 {
+	c := &change.Change{Blocks: []change.Block{statementBlock: {Kind: change.Reach, File: file}, differenceBlock: {Kind: change.Difference}}}
 	s := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}}, c).newSchedule()
-	for n := range 1500 {
+	for range runs {
 		source := s.mostDue()
-		t := &directedTrial{subject: &subject{}, bill: s.newBill(source), result: &probed.Result{Record: &results.Record{Events: 5_000, Nodes: 4}}}
-		if source.theme {
-			t = s.choose(n)
-			t.result = &probed.Result{Record: &results.Record{Events: 5_000, Nodes: 4}}
-		}
+		t := &directedTrial{bill: s.newBill(source), result: &probed.Result{Record: &results.Record{Events: 5_000, Nodes: 4}}}
 		if source.name == broadRuns {
 			t.result.Record = &results.Record{Events: 40_000, Nodes: 10}
 		}
@@ -35,14 +38,34 @@ func timeShares(reaches func(source string, n int) []int) map[string]float64 {
 		}
 		s.learn(t, results.Pass)
 	}
-	shares, total := map[string]float64{}, 0.0
-	for _, x := range s.allSources() {
-		total += x.cost
-	}
-	for _, x := range s.allSources() {
-		shares[x.name] = x.cost / total
+	shares := map[string]float64{}
+	for _, x := range s.sources {
+		shares[x.name] = x.cost / s.spent
 	}
 	return shares
+}
+
+// TestOwnersGoFirstAndKeepHalf has differences that only another theme makes, in every run.
+func TestOwnersGoFirstAndKeepHalf(t *testing.T) {
+	const file, distraction = "node/crdt/tree.go", "editor"
+	ofOwners := func(runs int) (sum, distracted float64) {
+		shares := timeSharesIn(file, runs, func(source string, _ int) []int {
+			if source == distraction {
+				return []int{statementBlock, differenceBlock}
+			}
+			return nil
+		})
+		for _, o := range owners.Of(file) {
+			sum += shares[strings.TrimPrefix(o.String(), "theme ")]
+		}
+		return sum, shares[distraction]
+	}
+	if first, _ := ofOwners(50); first < 0.999 {
+		t.Errorf("the owners have %.2f of the first runs' time", first)
+	}
+	if later, distracted := ofOwners(1500); later < 0.5 || later > 0.6 || distracted < 0.2 {
+		t.Errorf("the owners have %.2f of the time, and the theme with differences %.2f", later, distracted)
+	}
 }
 
 func TestTimeIsDividedByThePriorsWhileNothingIsReached(t *testing.T) {
@@ -52,7 +75,7 @@ func TestTimeIsDividedByThePriorsWhileNothingIsReached(t *testing.T) {
 			t.Errorf("%s has %.3f of the time, want %.3f", theme, shares[theme], want)
 		}
 	}
-	if math.Abs(shares[broadRuns]-0.5) > 0.02 || shares[variations] != 0 {
+	if math.Abs(shares[broadRuns]-0.5) > 0.02 {
 		t.Errorf("the shares are %v", shares)
 	}
 }
@@ -70,7 +93,7 @@ func TestDifferencesComeBeforeReach(t *testing.T) {
 	})
 	inOrder := shares[often] > 2*shares[rarely] && shares[rarely] > shares[onlyReaches] && shares[onlyReaches] > 4*shares[never]
 	keepsExploring := shares[never] > 0.05/float64(len(Themes())) && shares[broadRuns] > 0.07
-	if !inOrder || !keepsExploring || math.Abs(shares[variations]-varyingWithDifference) > 0.03 {
+	if !inOrder || !keepsExploring {
 		t.Errorf("the shares are %v", shares)
 	}
 }
@@ -82,7 +105,7 @@ func TestBroadRunsGetTheTimeIfOnlyTheyMakeADifference(t *testing.T) {
 		}
 		return []int{statementBlock}
 	})
-	if themes := 1 - shares[broadRuns] - shares[variations]; shares[broadRuns] < 1.3*themes {
+	if themes := 1 - shares[broadRuns]; shares[broadRuns] < 1.3*themes {
 		t.Errorf("the broad runs have %.2f of the time, and the themes %.2f", shares[broadRuns], themes)
 	}
 }

@@ -7,13 +7,15 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 )
 
 // Generating a scenario costs about a thousandth of running it. So a directed search learns which keys and names the runs have that
 // reach a block, generates several scenarios, and runs the one that is most like them.
 
-// similarAlternatives is the number of scenarios from which such a run is chosen. More would make the runs too much alike.
-const similarAlternatives = 16
+// The numbers of scenarios from which such a run is chosen. More would make the broad runs too much alike, and take a noticeable part
+// of the time of a focused one.
+const broadAlternatives, focusedAlternatives = 16, 8
 
 // traitsOf returns the keys that a scenario sets, with the value of each that is a name, sorted.
 func traitsOf(s *scenarios.Scenario) []string {
@@ -50,36 +52,42 @@ func appendTraits(traits []string, key string, v reflect.Value) []string {
 	return append(traits, key)
 }
 
-// traitCounts says how many of some runs have each trait.
-type traitCounts struct {
+// sourceTraits is what a search has learned about the runs of one source. Even those of a theme differ in what a change may need: a
+// Byzantine strategy, a sealed space or old hosts. Nearly all may set off a probe, so each counts by how much it has achieved.
+type sourceTraits struct {
 	runs    int
-	byTrait map[string]int
+	byTrait map[string]int             // the runs that have it
+	gains   map[int]map[string]float64 // by block and trait: the sum of their gains
 }
 
-func (c *traitCounts) add(traits []string) {
-	if c.byTrait == nil {
-		c.byTrait = map[string]int{}
+func (t *sourceTraits) learn(traits []string, reached []probed.Reach) {
+	if t.runs == 0 {
+		t.byTrait, t.gains = map[string]int{}, map[int]map[string]float64{}
 	}
-	c.runs++
+	t.runs++
 	for _, trait := range traits {
-		c.byTrait[trait]++
+		t.byTrait[trait]++
+	}
+	for _, r := range reached {
+		if t.gains[r.Block] == nil {
+			t.gains[r.Block] = map[string]float64{}
+		}
+		gains, gain := t.gains[r.Block], gainOf(r.Steps)
+		for _, trait := range traits {
+			gains[trait] += gain
+		}
 	}
 }
 
-// profile has a weight for each trait that is more common in the runs that reach a block than in the others.
+// profile has a weight for each trait whose runs have more than their share of the gains for a block.
 type profile map[string]float64
 
-// profileOf compares the runs that have reached a block with all runs. It is empty if all or none have.
-func profileOf(reaching, all traitCounts) profile {
-	others := all.runs - reaching.runs
-	if others == 0 {
-		return nil
-	}
+// profileFor returns the profile of a block, for which all runs together have gained total.
+func (t *sourceTraits) profileFor(block int, total float64) profile {
 	p := profile{}
-	for trait, count := range reaching.byTrait {
-		inReaching := float64(count) / float64(reaching.runs)
-		inOthers := float64(all.byTrait[trait]-count) / float64(others)
-		if lead := inReaching - inOthers; lead > 0 {
+	for trait, gain := range t.gains[block] {
+		lead := gain/total - float64(t.byTrait[trait])/float64(t.runs)
+		if lead > 0 {
 			p[trait] = lead * lead * lead * lead // one trait that a block needs outweighs many that it has by chance
 		}
 	}
@@ -93,14 +101,6 @@ func (p profile) similarity(traits []string) float64 {
 		sum += p[trait]
 	}
 	return sum / math.Sqrt(float64(len(traits)))
-}
-
-// alternativesOf returns the recipes that may take the place of a broad run, beginning with its own.
-func alternativesOf(n int) (alternatives []Recipe) {
-	for k := range similarAlternatives {
-		alternatives = append(alternatives, Recipe{n + k*alternativeStride})
-	}
-	return alternatives
 }
 
 // mostSimilar returns the recipe that fits a profile best, or else the first.

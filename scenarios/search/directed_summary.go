@@ -20,15 +20,13 @@ type DirectedSummary struct {
 	Tally     map[results.Outcome]int
 	Reaching  int           // runs that reached the change
 	Differing int           // runs in which a changed expression had another value than the old one
-	Varied    int           // runs that varied one that did
-	KeptReach int           // variations that reached the block for which they were made
 	Indexed   int           // runs that it added to the corpus
 	Wall, CPU time.Duration // of its search, and of planning and making its runs
 
 	IndexedBefore int // runs of the same seed that the corpus had, and has kept
 
-	Compared int                // changed expressions that are compared with the old ones
-	Effort   map[string]float64 // the estimated cost of its search: of each theme, the broad runs and the variations
+	Compared bool               // a changed expression is compared with the old one
+	Effort   map[string]float64 // the estimated cost of its search, by kind of run
 
 	Lines     int // changed lines that a run can execute
 	Unreached []LineRange
@@ -82,10 +80,10 @@ func (d *Director) Summary() DirectedSummary {
 	s.Effort = maps.Clone(s.Effort)
 	s.Files = d.withExpressions(s.Files)
 	s.Lines = len(d.change.Lines)
-	for _, line := range d.change.Lines {
+	for i, line := range d.change.Lines {
 		last := len(s.Unreached) - 1
 		switch {
-		case slices.ContainsFunc(line.Blocks, func(block int) bool { return d.ran[block] }):
+		case d.lineRuns[i] > 0:
 		case last >= 0 && s.Unreached[last].File == line.File && s.Unreached[last].Last == line.Number-1:
 			s.Unreached[last].Last++
 		default:
@@ -102,6 +100,20 @@ func (d *Director) cpu() time.Duration {
 	return d.sum.CPU
 }
 
+// countReach notes the blocks and lines that a run has executed. The caller holds the lock.
+func (d *Director) countReach(r *probed.Result) {
+	runs := make([]int, len(d.ran)) // by block
+	for _, reach := range r.Reached {
+		d.ran[reach.Block], runs[reach.Block] = true, 1
+	}
+	for _, block := range r.Setup { // it may run only once in a process, and yet take effect in all its runs
+		d.ran[block], runs[block] = true, enoughRuns
+	}
+	for i, line := range d.change.Lines {
+		d.lineRuns[i] += runs[slices.MaxFunc(line.Blocks, func(a, b int) int { return runs[a] - runs[b] })]
+	}
+}
+
 // count adds a run to the summary.
 func (d *Director) count(t *directedTrial, outcome results.Outcome) {
 	d.mu.Lock()
@@ -109,9 +121,6 @@ func (d *Director) count(t *directedTrial, outcome results.Outcome) {
 	s := &d.sum
 	s.Runs++
 	s.Tally[outcome]++
-	if t.parent != nil {
-		s.Varied++
-	}
 	if t.err != nil {
 		return
 	}
@@ -122,10 +131,6 @@ func (d *Director) count(t *directedTrial, outcome results.Outcome) {
 	}
 	if slices.ContainsFunc(t.result.Reached, func(r probed.Reach) bool { return d.change.Blocks[r.Block].Kind == change.Difference }) {
 		s.Differing++
-	}
-	_, kept := reachOf(t.result.Reached, t.target)
-	if t.parent != nil && kept {
-		s.KeptReach++
 	}
 }
 
@@ -157,11 +162,8 @@ func (s *DirectedSummary) RunsText() string {
 		return text
 	}
 	text += fmt.Sprintf("; %d reached the change", s.Reaching)
-	if s.Compared > 0 {
+	if s.Compared {
 		text += fmt.Sprintf(", and %d made a difference there", s.Differing)
-	}
-	if s.Varied > 0 {
-		text += fmt.Sprintf("; %d of %s kept their block", s.KeptReach, plural.Count(s.Varied, "variation"))
 	}
 	return text
 }

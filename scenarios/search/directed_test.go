@@ -27,62 +27,6 @@ func fourBlocks() *change.Change {
 	return c
 }
 
-func reaching(name string, events uint64, blocks ...int) *subject {
-	x := &subject{name: name, cost: runCost(events, 8)}
-	for _, block := range blocks {
-		x.reached = append(x.reached, probed.Reach{Block: block})
-	}
-	return x
-}
-
-func TestScheduleFavoursRareBlocksAndCheapRuns(t *testing.T) {
-	d := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}}, fourBlocks())
-	d.given = []*subject{reaching("cheap", 5_000, 0, 1), reaching("costly", 500_000, 0, 1)}
-	for range 20 {
-		d.given = append(d.given, reaching("common", 5_000, 0))
-	}
-	s := d.newSchedule()
-	chosen := map[string]int{}
-	for n := range 200 {
-		chosen[s.variation(s.swarm.streamFor("test", n)).parent.name]++
-	}
-	if chosen["cheap"] < 3*chosen["costly"] || chosen["costly"] <= chosen["common"] {
-		t.Errorf("the varied runs are %v", chosen)
-	}
-}
-
-func smallPlan(t *testing.T) *scenarios.PlanFile {
-	s, err := scenarios.Parse("small.yaml", []byte("nodes: 4\nduration: 4s\nnetwork: {jitter: 0.2}\nwork: [{kind: chat, operations: 8}]\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := scenarios.NewPlan(s, scenarios.Settings{Seed: 1})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
-
-// TestOnlyTheSeedVariesWithAnExpectedFailure also checks that the run stays the same up to the moment.
-func TestOnlyTheSeedVariesWithAnExpectedFailure(t *testing.T) {
-	parent, err := smallPlan(t).Run(scenarios.Settings{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	expecting := smallPlan(t)
-	expecting.Scenario.Expect = []string{"fail compute"}
-	w := Swarm{Seed: 1}
-	p, how := varyPlan(w.streamFor("test", 0), expecting, []probed.Moment{{Host: 2, At: 2500 * time.Millisecond}})
-	o, err := p.Run(scenarios.Settings{})
-	if err != nil || !strings.HasPrefix(how, "another network seed from") {
-		t.Fatalf("it got %s (%v)", how, err)
-	}
-	was, is := parent.Record, o.Record
-	if !slices.Equal(was.Checkpoints[:2], is.Checkpoints[:2]) || was.Digest == is.Digest {
-		t.Errorf("want the same first two seconds and another digest, got %v after %v", is.Checkpoints[:4], was.Checkpoints[:4])
-	}
-}
-
 // pretending returns a director whose runs are not made. Every run reaches block 0, and those with an even seed block 1 and its
 // function too.
 func pretending(o DirectedOptions, c *change.Change, outcome func(*scenarios.PlanFile) results.Outcome) *Director {
@@ -99,7 +43,7 @@ func pretending(o DirectedOptions, c *change.Change, outcome func(*scenarios.Pla
 		r.Record.Verdicts = []results.Verdict{{Checker: "delivery", Outcome: r.Record.Outcome}}
 		blocks := 2 - int(p.Settings.Seed%2)
 		for block := range min(blocks, q.Blocks) {
-			r.Reached = append(r.Reached, probed.Reach{Block: block, Moments: []probed.Moment{{Host: 1, At: time.Second}}})
+			r.Reached = append(r.Reached, probed.Reach{Block: block, Steps: 1})
 		}
 		if q.Functions > 0 {
 			r.Functions = []byte{1<<blocks - 1}
@@ -113,7 +57,7 @@ func TestDirectedSearchDoesNotDependOnJobs(t *testing.T) {
 	var found []string
 	for _, jobs := range []int{1, 3} {
 		d := pretending(DirectedOptions{Since: "HEAD", Jobs: jobs}, fourBlocks(), func(p *scenarios.PlanFile) results.Outcome {
-			if p.LuckAt.Luck != 0 {
+			if p.Settings.Seed%8 == 0 {
 				return results.Fail
 			}
 			return results.Pass
@@ -123,8 +67,8 @@ func TestDirectedSearchDoesNotDependOnJobs(t *testing.T) {
 			return false
 		}})
 		s := d.Summary()
-		if err != nil || s.Tally[results.Fail] != 1 || s.Varied == 0 || s.Runs == 100 {
-			t.Fatalf("want an end at the first failing variation, got %s (%v)", s.RunsText(), err)
+		if err != nil || s.Tally[results.Fail] != 1 || s.Runs == 100 {
+			t.Fatalf("want an end at the first failure, got %s (%v)", s.RunsText(), err)
 		}
 		if got := s.LinesText() + fmt.Sprint(s.UnreachedText(5)); got != "2 of 4 changed lines of the node ran[node/node.go:12-13]" {
 			t.Error(got)
@@ -143,17 +87,41 @@ func TestFocusedSearchDoesNotDependOnJobs(t *testing.T) {
 		d := pretending(o, fourBlocks(), func(p *scenarios.PlanFile) results.Outcome {
 			mu.Lock()
 			defer mu.Unlock()
-			plans[i] = append(plans[i], fmt.Sprint(p.Settings.Seed, p.LuckAt, p.Plan.Scripts, len(p.Plan.Faults)))
+			plans[i] = append(plans[i], fmt.Sprint(p.Settings.Seed, p.Plan.Scripts, len(p.Plan.Faults)))
 			return results.Pass
 		})
 		err := d.Search(t.Context(), DirectedSearch{Runs: 30, Ahead: 4})
-		if s := d.Summary(); err != nil || s.Varied == 0 || len(s.Effort) != 4 {
-			t.Fatalf("want three themes and variations, got %s of %v (%v)", s.RunsText(), s.Effort, err)
+		if s := d.Summary(); err != nil || len(s.Effort) != 3 {
+			t.Fatalf("want three themes, got %s of %v (%v)", s.RunsText(), s.Effort, err)
 		}
 		slices.Sort(plans[i])
 	}
 	if !slices.Equal(plans[0], plans[1]) {
 		t.Error("one job makes other runs than four")
+	}
+}
+
+func TestOwningScenarioRunsWithNewSeeds(t *testing.T) {
+	c := fourBlocks()
+	c.Blocks[0].File = "node/budget.go"
+	o := DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}, Since: "HEAD"}
+	d := pretending(o, c, func(p *scenarios.PlanFile) results.Outcome {
+		if p.Scenario.Name == "browser-quota" {
+			return results.Fail
+		}
+		return results.Pass
+	})
+	var names []string
+	err := d.Search(t.Context(), DirectedSearch{Runs: 100, Ahead: 1, Found: func(run *DirectedRun) bool {
+		p, err := scenarios.ReadPlan("plan", run.Plan)
+		if err != nil || run.Recipe != nil || run.Scenario != "browser-quota" || p.Settings.Nodes != 14 {
+			t.Fatalf("%s has the recipe %v, or another size than its test size (%v)", run.Name, run.Recipe, err)
+		}
+		names = append(names, run.Name)
+		return len(names) < 2
+	}})
+	if err != nil || len(names) != 2 || names[0] == names[1] || !strings.HasPrefix(names[0], "browser-quota@") {
+		t.Errorf("got %q (%v)", names, err)
 	}
 }
 
@@ -226,7 +194,8 @@ func TestCorpusOfAnEarlierGeneratorKeepsItsRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator}, Since: "HEAD", Corpus: corpus}, fourBlocks()).newSchedule()
+	d := newDirector(DirectedOptions{Swarm: Swarm{Seed: 1, Generator: NewestGenerator, Set: enforceAll()}, Since: "HEAD", Corpus: corpus}, fourBlocks())
+	s := d.newSchedule()
 	if len(s.suggested) != 1 || s.sources[0].next != 0 {
 		t.Fatalf("the suggestions are %v, and new runs begin with recipe %d", s.suggested, s.sources[0].next)
 	}
@@ -234,16 +203,15 @@ func TestCorpusOfAnEarlierGeneratorKeepsItsRuns(t *testing.T) {
 	for n := 0; len(s.suggested) > 0; n++ {
 		trial = s.choose(n)
 	}
-	p, err := trial.build()
+	err = d.plan(trial)
 	if err != nil {
 		t.Fatal(err)
 	}
-	got, _ := p.Bytes()
-	scenario, set, _, err := (&Swarm{Seed: 1, Generator: 5}).make(Recipe{5})
-	if err != nil || !slices.Equal(got, planOf(scenario, set)) || trial.subject.name != "recipe 5 of seed 1 and generator 5" {
-		t.Errorf("%s is not the run of generator 5 (%v)", trial.subject.name, err)
+	scenario, set, _, err := (&Swarm{Seed: 1, Generator: 5, Set: enforceAll()}).make(Recipe{5})
+	if err != nil || !slices.Equal(trial.Plan, planOf(scenario, set)) || trial.Name != "recipe 5 of seed 1 and generator 5" {
+		t.Errorf("%s is not the run of generator 5 (%v)", trial.Name, err)
 	}
-	own := s.generate(sweepOrigin{seed: 1, generator: s.swarm.Generator}, Recipe{5}).subject.name
+	own := s.generate(sweepOrigin{seed: 1, generator: s.swarm.Generator}, Recipe{5}).Name
 	if want := fmt.Sprint("recipe 5 of seed 1 and generator ", s.swarm.Generator); own != want {
 		t.Errorf("want %q, got %q", want, own)
 	}
@@ -309,15 +277,12 @@ func TestNewRunsResembleThoseThatReachedTheBlock(t *testing.T) {
 	var fresh, rollouts int
 	for n := 0; fresh < 100; n++ {
 		trial := s.choose(n)
-		if trial.parent != nil {
-			continue
-		}
-		scenario, _, _, err := d.o.make(trial.subject.recipe)
+		scenario, _, _, err := d.o.make(trial.Recipe)
 		if err != nil {
 			t.Fatal(err)
 		}
 		fresh++
-		trial.subject.traits = traitsOf(&scenario)
+		trial.traits = traitsOf(&scenario)
 		result := &probed.Result{Record: &results.Record{}}
 		if scenario.Rollout != nil { // about one run in nine
 			result.Reached = []probed.Reach{{Block: 0}}

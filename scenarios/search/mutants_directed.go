@@ -61,9 +61,14 @@ func (w *mutantBuilder) compareSearches(list []Mutant, opts Options, g Generated
 			r.Directed[i] = r.Mutants[i]
 			return
 		}
-		r.Mutants[i] = w.sweepMutant(m, w.switchedBinary(), own)
+		if !g.SkipSweep {
+			r.Mutants[i] = w.sweepMutant(m, w.switchedBinary(), own)
+		}
 		r.Directed[i] = w.directAt(m, changes[m.Name], own)
 	})
+	if g.SkipSweep {
+		r.Mutants, r.Directed = r.Directed, nil
+	}
 	r.Interrupted = w.ctx.Err() != nil
 	return r, nil
 }

@@ -28,8 +28,8 @@ func TestMutantAsCommitHasProbesOnlyInItsCopy(t *testing.T) {
 	}
 	m := Mutant{Name: "m", File: "node/f.go", Find: "n > 1", Replace: "n > 2"}
 	c, variants, err := m.asCommit(root, change.NewChecker(change.Sources{}, func(args ...string) *exec.Cmd { return exec.Command("go", args...) }))
-	if err != nil || len(c.Blocks) != 5 || len(variants) != 1 {
-		t.Fatalf("want the statement, its branch, both outcomes and the difference in one function, got %+v and %+v (%v)", c, variants, err)
+	if err != nil || len(c.Blocks) != 6 || len(variants) != 1 {
+		t.Fatalf("want the statement, its branch, and both outcomes of the condition and of the comparison in one function, got %+v and %+v (%v)", c, variants, err)
 	}
 	files, err := switchedFiles(root, variants)
 	if err != nil {

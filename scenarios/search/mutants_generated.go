@@ -32,8 +32,9 @@ type GeneratedOptions struct {
 
 	// Directed also treats each mutant as a commit, and makes a directed search for it, which reads Corpus. Only the mutants of the
 	// node that a checker catches and that can share a binary take part, and each has a seed of its own.
-	Directed bool
-	Corpus   string
+	Directed  bool
+	Corpus    string
+	SkipSweep bool // make only the directed searches, whose results are then the report's Mutants
 }
 
 // GeneratedFate is the result of a sweep with one mutant.

@@ -9,9 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // Warning counts the violations of a conformance rule in the runs that do not enforce it.
@@ -97,18 +94,9 @@ func (s *DirectedSummary) countWarnings(t *directedTrial) {
 		sum := &s.Warnings[i]
 		sum.Runs++
 		sum.Cases += w.Cases
-		if sum.Example.Recipe == nil && t.subject.recipe != nil {
+		if sum.Example.Recipe == nil && t.Recipe != nil {
 			sum.Example = t.asRun()
 		}
-	}
-}
-
-// relaxRules lets a run of a directed search enforce the rules that its generated runs do. That matters for the variation of a
-// scenario, and for a run that a corpus has from an earlier generator.
-func (w *Swarm) relaxRules(p *scenarios.PlanFile) {
-	_, isChosen := w.Set[conformance.Key]
-	if !isChosen && w.version() >= generate.FocusedVersion {
-		spec.WarnByDefault(&p.Scenario)
 	}
 }
 

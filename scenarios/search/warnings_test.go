@@ -14,6 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/owners"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 )
 
@@ -59,23 +60,24 @@ func TestSweepCountsWarningsByRule(t *testing.T) {
 }
 
 func TestDirectedSearchWarns(t *testing.T) {
-	scenario, _ := scenarios.Find("calm-day")
 	for warns, set := range map[bool]map[string]string{true: nil, false: enforceAll()} {
 		d := newDirector(DirectedOptions{Swarm: Swarm{Generator: NewestGenerator, Set: set}}, fourBlocks())
-		variation := &directedTrial{subject: &subject{}, build: func() (*scenarios.PlanFile, error) {
-			return scenarios.NewPlan(scenario, scenarios.Settings{Seed: 1, Nodes: 4})
-		}}
-		if err := d.plan(variation); err != nil {
+		trial := d.newSchedule().builtIn(&runSource{owner: owners.Owner{Name: "calm-gossip", IsScenario: true}})
+		if err := d.plan(trial); err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Contains(string(variation.subject.plan), "enforce:"); got != warns {
-			t.Errorf("with %v, the variation of a scenario warns: %v", set, got)
+		p, err := scenarios.ReadPlan("plan", trial.Plan)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := p.Scenario.Enforce != nil && p.Settings.Set["enforce"] == ""; got != warns {
+			t.Errorf("with %v, the run of a scenario warns: %v", set, got)
 		}
 	}
 	var s DirectedSummary
 	record := &results.Record{Verdicts: []results.Verdict{{Properties: []results.Property{{ID: singlePull, Checked: 2, Violated: 2, OnlyWarns: true}}}}}
 	for _, recipe := range []Recipe{nil, {7}, {8}} {
-		s.countWarnings(&directedTrial{subject: &subject{recipe: recipe}, result: &probed.Result{Record: record}})
+		s.countWarnings(&directedTrial{Recipe: recipe, result: &probed.Result{Record: record}})
 	}
 	if len(s.Warnings) != 1 || s.Warnings[0].Warning != (Warning{singlePull, 3, 6}) || !slices.Equal(s.Warnings[0].Example.Recipe, Recipe{7}) {
 		t.Errorf("got %+v", s.Warnings)

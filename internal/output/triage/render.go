@@ -159,7 +159,7 @@ func (v *pageView) Summary() string {
 	add(len(v.Groups[Changed].Findings), "change", " of behaviour")
 	add(len(v.Coverage.Warnings), "conformance rule", " with warnings")
 	add(v.ChangedLines-v.LinesRun, "changed line", " that no run reached")
-	add(len(v.Untested), "changed expression", " not fully tested")
+	add(len(v.Untested), "change", " not fully tested")
 	return strings.Join(parts, "; ") + "."
 }
 

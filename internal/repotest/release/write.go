@@ -219,7 +219,7 @@ func runCommand(binary, folder string, code int, args ...string) error {
 	return nil
 }
 
-// writeLuckAt varies the stored run as a directed search does. No command writes such a plan unless it has found a failure.
+// writeLuckAt gives the stored run the key luck-at, which users and the directed searches of v0.6 and v0.7 write.
 func writeLuckAt(dir string) error {
 	text, err := os.ReadFile(filepath.Join(dir, RunDir, results.PlanName))
 	if err != nil {

@@ -32,6 +32,7 @@ type Change struct {
 // Block is a place in the code that gets a probe.
 type Block struct {
 	Function string // the declaration around it, as in "node/crdt.Text.Save"
+	File     string
 	Kind     Kind
 
 	file *file // nil unless its kind is Reach
@@ -43,7 +44,7 @@ type Kind uint8
 
 const (
 	Reach      Kind = iota // a statement runs
-	Outcome                // a condition has one of its values
+	Outcome                // a condition has one of its values, or an expression the same as its old version
 	Difference             // an expression has another value than its old version
 )
 
@@ -180,7 +181,7 @@ func (f *finder) block(d *declaration, s site) int {
 	if !known {
 		number = len(f.change.Blocks)
 		f.numbers[key] = number
-		f.change.Blocks = append(f.change.Blocks, Block{Function: d.name, file: d.file, site: s})
+		f.change.Blocks = append(f.change.Blocks, Block{Function: d.name, File: d.file.name, file: d.file, site: s})
 	}
 	return number
 }

@@ -28,6 +28,14 @@ type Expression struct {
 	Uncompared string
 }
 
+// Same returns the block that runs when it has the value of the old expression, or NoBlock.
+func (e Expression) Same() int {
+	if e.Differs == NoBlock {
+		return NoBlock
+	}
+	return e.Differs + 1
+}
+
 // The values of Expression.Uncompared.
 const (
 	hasEffects     = "that may have side effects"
@@ -64,7 +72,7 @@ func (c *Change) ProbeExpressions(k *Checker) error {
 		}
 		all = append(all, list...)
 	}
-	if len(c.Blocks)+3*len(all) > probe.Max {
+	if len(c.Blocks)+4*len(all) > probe.Max {
 		return fmt.Errorf("%d expressions have changed, which is too many to probe", len(all))
 	}
 	for _, x := range all {
@@ -107,9 +115,8 @@ func (c *Change) addExpression(x *candidate) {
 	e.True, e.False, e.Differs = NoBlock, NoBlock, NoBlock
 	for _, f := range x.forms() {
 		block := len(c.Blocks)
-		c.Blocks = append(c.Blocks, Block{Function: x.in.name, Kind: f.kind})
+		c.Blocks = append(c.Blocks, Block{Function: x.in.name, File: e.File, Kind: f.kind}, Block{Function: x.in.name, File: e.File, Kind: Outcome})
 		if f.kind == Outcome {
-			c.Blocks = append(c.Blocks, c.Blocks[block])
 			e.True, e.False = block, block+1
 		} else {
 			e.Differs, e.Uncompared = block, ""

@@ -136,6 +136,7 @@ func TestProbesOfExpressions(t *testing.T) {
 		t.Errorf("lines have moved:\n%s", overlay)
 	}
 	plain, probed := runProgram(t, after[name]), runProgram(t, overlay)
+	sameFor := map[string]string{"condition": "0134", "loop": "01234", "named bool": "", "operator": "2"}
 	for i, c := range editCases() {
 		inputs := func(block int) (list string) {
 			for n := range 5 {
@@ -160,6 +161,10 @@ func TestProbesOfExpressions(t *testing.T) {
 			}
 			if e.Differs != NoBlock {
 				got = append(got, "differs "+inputs(e.Differs))
+				want, isListed := sameFor[c.name]
+				if same := inputs(e.Same()); isListed && same != want {
+					t.Errorf("%s: want the old value for %q, got it for %q", c.name, want, same)
+				}
 			}
 			if e.Uncompared != "" {
 				got = append(got, e.Uncompared)

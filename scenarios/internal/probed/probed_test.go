@@ -109,7 +109,7 @@ func (f flagger) Inspect(string) []byte {
 }
 
 func TestRecorder(t *testing.T) {
-	r := &recorder{flags: []byte{1, 0, 0, 0}, calm: 10 * time.Second, samples: make([]*sample, 4)}
+	r := &recorder{flags: []byte{1, 0, 0, 0}, calm: 10 * time.Second, reaches: make([]*Reach, 4)}
 	newProcess := func(uint32) sim.Process { return flagger{r.flags} }
 	seats := r.WatchSeats([]sim.Seat{{New: newProcess}, {New: newProcess, Liar: "framer"}})
 	processes := []sim.Process{seats[0].New(1), seats[1].New(1)}
@@ -120,14 +120,14 @@ func TestRecorder(t *testing.T) {
 		processes[e.Host-1].Step(step.Now{}, &step.Timer{}, &step.Effects{})
 		processes[0].Inspect("")
 	}
-	want := []Reach{{Block: 1, Steps: 1, Moments: []Moment{{Host: 1, At: 2 * time.Second}}}, {Block: 2}}
+	want := []Reach{{Block: 1, Steps: 1}, {Block: 2}}
 	if got := r.reached(); !reflect.DeepEqual(got, want) || !reflect.DeepEqual(r.setup, []int{0}) {
 		t.Errorf("want %+v and block 0 in the setup, got %+v and %v", want, got, r.setup)
 	}
 }
 
 func TestBlocksOfWantedSteps(t *testing.T) {
-	r := &recorder{flags: make([]byte, 4), samples: make([]*sample, 4), wanted: []int{2, 0, 7}, inSteps: make([][]int, 3)}
+	r := &recorder{flags: make([]byte, 4), reaches: make([]*Reach, 4), wanted: []int{2, 0, 7}, inSteps: make([][]int, 3)}
 	seats := r.WatchSeats([]sim.Seat{{New: func(uint32) sim.Process { return flagger{r.flags} }}})
 	process := seats[0].New(1)
 	for range 3 {
@@ -149,7 +149,7 @@ func (p panicker) Step(step.Now, step.Input, *step.Effects) {
 }
 
 func TestBlocksOfAStepThatPanics(t *testing.T) {
-	r := &recorder{flags: make([]byte, 2), samples: make([]*sample, 2), wanted: []int{0}, inSteps: make([][]int, 1)}
+	r := &recorder{flags: make([]byte, 2), reaches: make([]*Reach, 2), wanted: []int{0}, inSteps: make([][]int, 1)}
 	process := r.WatchSeats([]sim.Seat{{New: func(uint32) sim.Process { return panicker{flagger{r.flags}} }}})[0].New(1)
 	defer func() {
 		if x := recover(); x == nil || !reflect.DeepEqual(r.inSteps, [][]int{{1}}) {
@@ -158,16 +158,4 @@ func TestBlocksOfAStepThatPanics(t *testing.T) {
 	}()
 	r.Observe(&sim.Event{Host: 1})
 	process.Step(step.Now{}, &step.Timer{}, &step.Effects{})
-}
-
-func TestSampleIsEven(t *testing.T) {
-	s := sample{stride: 1}
-	for i := range 1000 {
-		s.offer(Moment{At: time.Duration(i)})
-	}
-	for i, m := range s.moments {
-		if len(s.moments) != maxMoments || m.At != time.Duration(64*i) {
-			t.Fatalf("the sample is %v", s.moments)
-		}
-	}
 }

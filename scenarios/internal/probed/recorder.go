@@ -12,49 +12,20 @@ import (
 // Reach says that a run has executed a block.
 type Reach struct {
 	Block int
-	Steps int // of honest hosts that did so, as far as Moments is a sample of them
 
-	// Moments is a sample of the steps of honest hosts that did so, evenly spread. One of the quiescent period is included only if
-	// there is no earlier one. Code that runs outside a step, as for an inspection or a job, has none.
-	Moments []Moment
-}
-
-// Moment is one step of a host.
-type Moment struct {
-	Host sim.HostID
-	At   time.Duration
-}
-
-// maxMoments limits Reach.Moments.
-const maxMoments = 16
-
-// sample keeps every stride-th of the moments that it is offered, and doubles the stride when it is full.
-type sample struct {
-	moments         []Moment
-	offered, stride int
-}
-
-func (s *sample) offer(m Moment) {
-	if s.offered%s.stride == 0 && len(s.moments) == maxMoments {
-		for i := range maxMoments / 2 {
-			s.moments[i] = s.moments[2*i]
-		}
-		s.moments = s.moments[:maxMoments/2]
-		s.stride *= 2
-	}
-	if s.offered%s.stride == 0 {
-		s.moments = append(s.moments, m)
-	}
-	s.offered++
+	// Steps counts the steps of honest hosts that did so. One of the quiescent period counts only if there is no earlier one. Code
+	// that runs outside a step, as for an inspection or a job, has none.
+	Steps int
 }
 
 // recorder observes a run, and collects the probes' flags before and after every step.
 type recorder struct {
 	flags   []byte
 	calm    time.Duration
-	input   Moment    // the step that is about to be made
-	began   bool      // a process has been created
-	samples []*sample // by block; nil until it runs
+	host    sim.HostID    // of the step that is about to be made
+	at      time.Duration // and its time
+	began   bool          // a process has been created
+	reaches []*Reach      // by block; nil until it runs
 	setup   []int
 
 	inputs  int     // of all hosts so far
@@ -70,14 +41,14 @@ func (*recorder) Verdict(sim.End) sim.Verdict    { return sim.Verdict{} }
 func (*recorder) Wants() sim.Kinds { return sim.OnDial - 1 | sim.OnDescribed }
 
 func (r *recorder) Observe(e *sim.Event) {
-	r.input = Moment{Host: e.Host, At: e.Key.At}
+	r.host, r.at = e.Host, e.Key.At
 	r.inputs++
 }
 
 // noteWantedStep keeps the blocks that a host has just run, if the request asks for the current step.
 func (r *recorder) noteWantedStep(host sim.HostID) {
 	i := slices.Index(r.wanted, r.inputs-1)
-	if i < 0 || host != r.input.Host {
+	if i < 0 || host != r.host {
 		return
 	}
 	for block, flag := range r.flags {
@@ -92,7 +63,7 @@ func (r *recorder) WatchSeats(seats []sim.Seat) []sim.Seat {
 	watched := slices.Clone(seats)
 	for i, seat := range seats {
 		watched[i].New = func(life uint32) sim.Process {
-			r.collect(nil)
+			r.collect(false)
 			r.began = true
 			return &watchedProcess{Process: seat.New(life), recorder: r, host: sim.HostID(i + 1), honest: seat.Liar == ""}
 		}
@@ -100,8 +71,8 @@ func (r *recorder) WatchSeats(seats []sim.Seat) []sim.Seat {
 	return watched
 }
 
-// collect clears the flags that are set, and credits their blocks with a moment, which may be nil.
-func (r *recorder) collect(m *Moment) {
+// collect clears the flags that are set, and credits their blocks, with a step if they ran in the current one.
+func (r *recorder) collect(inStep bool) {
 	for block := 0; ; block++ {
 		skipped := bytes.IndexByte(r.flags[block:], 1)
 		if skipped < 0 {
@@ -109,28 +80,28 @@ func (r *recorder) collect(m *Moment) {
 		}
 		block += skipped
 		r.flags[block] = 0
-		r.credit(block, m)
+		r.credit(block, inStep)
 	}
 }
 
-func (r *recorder) credit(block int, m *Moment) {
+func (r *recorder) credit(block int, inStep bool) {
 	if !r.began {
 		r.setup = append(r.setup, block)
 		return
 	}
-	if r.samples[block] == nil {
-		r.samples[block] = &sample{stride: 1}
+	if r.reaches[block] == nil {
+		r.reaches[block] = &Reach{Block: block}
 	}
-	s := r.samples[block]
-	if m != nil && (m.At < r.calm || len(s.moments) == 0) {
-		s.offer(*m)
+	reach := r.reaches[block]
+	if inStep && (r.at < r.calm || reach.Steps == 0) {
+		reach.Steps++
 	}
 }
 
 func (r *recorder) reached() (list []Reach) {
-	for block, s := range r.samples {
-		if s != nil {
-			list = append(list, Reach{Block: block, Steps: s.offered, Moments: s.moments})
+	for _, reach := range r.reaches {
+		if reach != nil {
+			list = append(list, *reach)
 		}
 	}
 	return list
@@ -148,14 +119,12 @@ func (p *watchedProcess) Step(now step.Now, in step.Input, out *step.Effects) {
 	r := p.recorder
 	_, boots := in.(*step.Boot)
 	if !boots { // the creation of a process belongs to its boot
-		r.collect(nil)
+		r.collect(false)
 	}
 	p.step(now, in, out)
-	if !p.honest || bytes.IndexByte(r.flags, 1) < 0 {
-		return
+	if p.honest {
+		r.collect(true)
 	}
-	m := r.input
-	r.collect(&m)
 }
 
 func (p *watchedProcess) step(now step.Now, in step.Input, out *step.Effects) {

@@ -60,14 +60,14 @@ func Run(q Request) (*Result, error) {
 		return nil, err
 	}
 	clear(probe.Functions[:q.Functions])
-	r := &recorder{flags: probe.Blocks[:q.Blocks], calm: plan.Plan.Calm, samples: make([]*sample, q.Blocks)}
+	r := &recorder{flags: probe.Blocks[:q.Blocks], calm: plan.Plan.Calm, reaches: make([]*Reach, q.Blocks)}
 	r.wanted, r.inSteps = q.Steps, make([][]int, len(q.Steps))
 	set := scenarios.Settings{Limits: q.Limits, NoHashes: true, Brief: q.Brief}
 	if q.Blocks > 0 {
 		set.Observe = r
 	}
 	o, err := plan.Run(set)
-	r.collect(nil)
+	r.collect(false)
 	if err != nil {
 		return nil, err
 	}

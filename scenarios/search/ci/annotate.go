@@ -47,6 +47,9 @@ func (r *Report) Annotations() (list []Annotation) {
 		list = append(list, a)
 	}
 	list = append(list, r.performance.regressions()...)
+	if r.Tests.Failed() {
+		list = append(list, Annotation{Level: "error", Title: "short tests fail", Text: r.Tests.String()})
+	}
 	if r.Untold > 0 {
 		list = append(list, Annotation{Level: "error", Title: "more failures", Text: plural.Count(r.Untold, "more distinct failure") + ", not shrunk or explained"})
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gotest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -80,6 +81,7 @@ type Options struct {
 	// must have been built from the module in the working folder. Corpus, if set, is a folder that this search reads. Without
 	// Since, ci fills it. Neither applies if Own is set.
 	Since, Corpus string
+	SkipTests     bool // the directed search does not run the short tests of the changed packages
 
 	Undirected string   // if set, why the search is not directed although there is a base; Since and Corpus then do not apply
 	NodeOf     string   // if set, the source that the caller has found this program's node to be built from, as in "commit 3c2042c"
@@ -137,6 +139,7 @@ type Report struct {
 	Older []*Find // failures that Options.Base shows too; they are not among Finds
 
 	Directed *search.DirectedSummary // nil unless the search was directed or filled a corpus
+	Tests    *gotest.Result          // the short tests of the changed packages; nil if none were run
 
 	Binary     string   // what Options.Binary returns
 	Undirected string   // why the search was not directed; empty if it was, or if there was nothing to direct
@@ -402,6 +405,9 @@ func (r *Report) Outcome() results.Outcome {
 		add(f.Outcome)
 	}
 	add(r.performance.outcome())
+	if r.Tests.Failed() {
+		add(results.Fail)
+	}
 	if r.Swept {
 		add(r.sweepOutcome())
 	}

@@ -33,11 +33,7 @@ func (r *runner) buildProbes() error {
 			return nil
 		}
 	}
-	var share time.Duration
-	if r.Budget > 0 {
-		share = r.time.searchLeft() / buildDivisor
-	}
-	ctx, cancel := within(r.ctx, share)
+	ctx, cancel := r.shareOfSearchTime(buildDivisor)
 	defer cancel()
 	seed := sim.Seed(r.report.sweepSeed()).Stream("ci/directed").Uint64()>>12 + 1
 	swarm := search.Swarm{Seed: seed, Nodes: r.Nodes, Generator: search.NewestGenerator, Against: r.Against, Set: r.enforceSetting()}
@@ -67,7 +63,9 @@ func (r *runner) planRunner(name string, p *scenarios.PlanFile) func(scenarios.S
 	if !r.directs() {
 		return p.Run
 	}
-	return func(set scenarios.Settings) (*scenarios.Outcome, error) { return r.director.RunPlan(name, p, set) }
+	return func(set scenarios.Settings) (*scenarios.Outcome, error) {
+		return r.director.RunPlan(name, p, set, p.Run)
+	}
 }
 
 // runAtTestSize runs a built-in scenario with as few nodes as make test does, which leaves more time for the directed search. It
@@ -88,7 +86,7 @@ func (r *runner) runAtTestSize(c *choice, set scenarios.Settings) (run Trial, pa
 	return run, run.Outcome == results.Pass, err
 }
 
-// directed varies the runs that reach the change, or fills the corpus. It pauses while a finding is investigated.
+// directed tests and searches where the node has changed, or fills the corpus. It pauses while a finding is investigated.
 func (r *runner) directed() error {
 	if r.director == nil || r.ctx.Err() != nil || r.hung.Load() {
 		return nil
@@ -107,6 +105,7 @@ func (r *runner) directed() error {
 	defer r.time.limitToDirectedShare()()
 	if r.directs() {
 		r.begin("directed")
+		r.shortTests()
 	} else {
 		r.begin("corpus")
 	}
@@ -130,6 +129,24 @@ func (r *runner) directed() error {
 	return err
 }
 
+// shortTests runs those of the changed packages, in the first shard, for at most half of the directed search's time.
+func (r *runner) shortTests() {
+	if r.SkipTests || r.Shard.Index > 1 {
+		return
+	}
+	ctx, cancel := r.shareOfSearchTime(2)
+	defer cancel()
+	r.report.Tests = r.director.RunShortTests(ctx)
+}
+
+// shareOfSearchTime returns a context that ends after a fraction (1/n) of the remaining search time, if there is a budget.
+func (r *runner) shareOfSearchTime(divisor time.Duration) (context.Context, context.CancelFunc) {
+	if r.Budget == 0 {
+		return context.WithCancel(r.ctx)
+	}
+	return context.WithTimeout(r.ctx, r.time.searchLeft()/divisor)
+}
+
 // untilSearchTimeEnds returns a context that ends with the search time, which findings can move.
 func (r *runner) untilSearchTimeEnds() (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(r.ctx)
@@ -144,10 +161,7 @@ func (r *runner) untilSearchTimeEnds() (context.Context, context.CancelFunc) {
 
 // directedFound handles a failing run of the directed search. A new kind of failure counts only if this binary repeats it.
 func (r *runner) directedFound(run *search.DirectedRun) error {
-	rec, scenario := run.Record, run.Scenario
-	if scenario == "" {
-		scenario = drawnName
-	}
+	rec, scenario := run.Record, cmp.Or(run.Scenario, drawnName)
 	kinds, _ := r.splitKnown(rec, scenario, rec.Seed)
 	if len(kinds) == 0 {
 		r.report.Excused++

@@ -44,6 +44,9 @@ func (r *Report) directedText() string {
 	if shares := r.Directed.SharesText(); shares != "" {
 		text += results.Row("effort  ", shares)
 	}
+	if r.Tests != nil {
+		text += results.Row("tests   ", r.Tests.String()) + r.Tests.Details()
+	}
 	text += results.Row("lines   ", r.linesText())
 	for _, place := range r.Directed.UnreachedText(unreachedInTerminal) {
 		text += "not run " + place + "\n"
@@ -62,6 +65,9 @@ func (r *Report) writeDirectedRows(b *strings.Builder) {
 	if r.hasChange() {
 		fmt.Fprintf(b, "| changed lines | %s |\n", cell(r.linesText()))
 	}
+	if r.Tests != nil {
+		fmt.Fprintf(b, "| short tests | %s |\n", cell(r.Tests.String()))
+	}
 }
 
 func (r *Report) writeUnreached(b *strings.Builder) {
@@ -74,7 +80,7 @@ func (r *Report) writeUnreached(b *strings.Builder) {
 	}
 }
 
-// writeUntested lists the changed expressions that have run, but not with every outcome or not with a difference.
+// writeUntested lists the gaps of the changed code that has run.
 func (r *Report) writeUntested(b *strings.Builder) {
 	if !r.hasChange() {
 		return
@@ -83,7 +89,7 @@ func (r *Report) writeUntested(b *strings.Builder) {
 	if len(all) == 0 {
 		return
 	}
-	b.WriteString("\n## Changed conditions and values that were not fully tested\n\n")
+	b.WriteString("\n## Changes that were not fully tested\n\n")
 	if !r.Shard.whole() {
 		b.WriteString("Another shard may have tested them.\n\n")
 	}
@@ -113,7 +119,7 @@ func (r *Report) unreachedAnnotations() (list []Annotation) {
 	return list
 }
 
-// directedSuites returns the JUnit case of the phase, if there was one.
+// directedSuites returns the JUnit cases of the phase, if there was one.
 func (r *Report) directedSuites() []results.Suite {
 	if r.Directed == nil {
 		return nil
@@ -122,5 +128,9 @@ func (r *Report) directedSuites() []results.Suite {
 	if r.hasChange() {
 		c.Why += "; " + r.linesText()
 	}
-	return []results.Suite{r.searchSuite(r.directedName(), directedPhase, c)}
+	suite := r.searchSuite(r.directedName(), directedPhase, c)
+	if r.Tests != nil {
+		suite.Cases = append(suite.Cases, r.Tests.Case("lgos-sim.directed"))
+	}
+	return []results.Suite{suite}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/source/gotest"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -76,6 +77,22 @@ func TestUntestedConditionsAreReported(t *testing.T) {
 	}
 }
 
+func TestShortTestsDecideOnlyIfTheyFail(t *testing.T) {
+	for outcome, want := range map[results.Outcome]results.Outcome{results.Pass: results.Pass, results.Unknown: results.Pass, results.Fail: results.Fail} {
+		r := &Report{Directed: &search.DirectedSummary{Lines: 1}, Tests: &gotest.Result{Packages: []string{"./node/op"}, Outcome: outcome}}
+		said := r.Tests.String()
+		if r.Outcome() != want || !strings.Contains(r.Text(), "tests   the short tests") || !strings.Contains(r.Markdown(), "| short tests |") {
+			t.Errorf("%s: the outcome is %s\n%s", said, r.Outcome(), r.Text())
+		}
+		isError := func(a Annotation) bool { return a.Level == "error" && a.Text == said }
+		isOnPage := strings.Contains(strings.Join(r.pageWarnings(), ""), said)
+		fails := want == results.Fail
+		if shows(r.directedSuites(), results.Fail) != fails || slices.ContainsFunc(r.Annotations(), isError) != fails || isOnPage != fails {
+			t.Errorf("%s: JUnit has %+v, and the annotations are %+v", said, r.directedSuites(), r.Annotations())
+		}
+	}
+}
+
 func TestWithoutACloneTheSearchIsNotDirected(t *testing.T) {
 	t.Chdir(t.TempDir())
 	var said []string
@@ -86,8 +103,8 @@ func TestWithoutACloneTheSearchIsNotDirected(t *testing.T) {
 	}
 }
 
-// TestFailingVariation checks that a run without a recipe is saved and shrunk, unless this binary does not repeat it.
-func TestFailingVariation(t *testing.T) {
+// TestFailingRunWithoutARecipe checks that a run without a recipe is saved and shrunk, unless this binary does not repeat it.
+func TestFailingRunWithoutARecipe(t *testing.T) {
 	slow.Skip(t)
 	p, err := scenarios.NewPlan(broken(t).Scenario, scenarios.Settings{Seed: 1, Nodes: 12})
 	if err != nil {
@@ -100,7 +117,7 @@ func TestFailingVariation(t *testing.T) {
 	}
 	found := func(rec results.Record) *Report {
 		r := &runner{Options: options(t), ctx: t.Context(), time: newBudget(0), seen: map[failureKey]*Find{}, director: &search.Director{}}
-		err := r.directedFound(&search.DirectedRun{Name: "broken@1, varied", Scenario: "broken", Record: &rec, Plan: o.Plan})
+		err := r.directedFound(&search.DirectedRun{Name: "broken@1", Scenario: "broken", Record: &rec, Plan: o.Plan})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -110,7 +127,7 @@ func TestFailingVariation(t *testing.T) {
 	foreign := o.Record
 	foreign.Digest = "of another build"
 	r := found(foreign)
-	if len(r.Finds) > 0 || r.Outcome() != results.Unknown || !strings.Contains(r.unfinished(), "broken@1, varied differs between this binary") {
+	if len(r.Finds) > 0 || r.Outcome() != results.Unknown || !strings.Contains(r.unfinished(), "broken@1 differs between this binary") {
 		t.Errorf("a failure of another build gives\n%s", r.Text())
 	}
 

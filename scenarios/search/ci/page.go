@@ -69,6 +69,9 @@ func (r *Report) pageWarnings() (list []string) {
 	if r.Error != "" {
 		list = append(list, "ci did not finish: "+r.Error)
 	}
+	if r.Tests.Failed() {
+		list = append(list, "Short tests: "+r.Tests.String()+".")
+	}
 	if r.Interrupted {
 		list = append(list, "ci was interrupted.")
 	}

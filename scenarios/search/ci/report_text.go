@@ -59,6 +59,9 @@ func (r *Report) Text() string {
 	case n > 0:
 		found += " and " + plural.Count(n, "performance regression")
 	}
+	if r.Tests.Failed() {
+		found = "failing short tests, and " + found
+	}
 	b.WriteString(results.Row(fmt.Sprintf("%-8s", r.Outcome()), fmt.Sprintf("%s in %s (%s of CPU)", found, results.Span(results.Seconds(r.Took)), results.Span(results.Seconds(r.CPU)))))
 	return b.String()
 }

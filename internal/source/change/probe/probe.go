@@ -42,9 +42,9 @@ const (
 	panicked // as the old condition does where the new one has gained a check for nil
 )
 
-// Old evaluates an expression for the sake of a block, unless its flag is set already. The expression must have no side effect.
+// Old evaluates an expression for the sake of a block, unless both flags of Compare are set already. The expression must have no side effect.
 func Old(block int, expression func() bool) (r Result) {
-	if comparing || Blocks[block] == 1 {
+	if comparing || Blocks[block] == 1 && Blocks[block+1] == 1 {
 		return skipped
 	}
 	comparing = true
@@ -60,16 +60,19 @@ func Old(block int, expression func() bool) (r Result) {
 	return wasFalse
 }
 
-// Compare returns the value of a condition, and sets the flag of a block if the old condition had another.
+// Compare returns the value of a condition. It sets the flag of a block if the old condition had another, and otherwise that of the next.
 func Compare[B ~bool](block int, old Result, value B) B {
 	same := old == wasTrue && bool(value) || old == wasFalse && !bool(value)
-	if old != skipped && !same {
+	if same {
+		block++
+	}
+	if old != skipped {
 		Blocks[block] = 1
 	}
 	return value
 }
 
-// Note sets the flag of a block if an expression without side effects is true. It returns 0, as Reach does.
+// Note is Compare for an expression that is true if there is a difference. It returns 0, as Reach does.
 func Note(block int, old Result) int {
 	Compare(block, old, false)
 	return 0

@@ -1,6 +1,3 @@
-// Package gpu defines the compute kernels. Each has an input layout, a reference implementation in plain Go, WGSL
-// source, and a way to compare outputs. The package uses no cgo and starts no processes. A device must not use a built-in
-// kernel's Reference as its implementation, since the Reference is what checks it. A program adds its own kernels as Custom.
 package gpu
 
 import (

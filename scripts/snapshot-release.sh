@@ -2,7 +2,7 @@
 # Writes what the release guard compares with into internal/repotest/release/testdata/NAME: the commit's Go examples, its names,
 # and files that its build writes. The folders of other releases stay. It rewrites the snapshot of the Go API beside them, from the
 # examples and shown.txt. Then it embeds the commit's node, unless that is there already.
-# It needs what scripts/setup.sh installs. See docs/reference/compatibility.md.
+# It needs what scripts/setup.sh installs. See go doc ./internal/repotest/release.
 set -euo pipefail
 [[ $# = 2 && $1 =~ ^v[0-9]+(\.[0-9]+)+$ ]] || { echo "usage: $0 NAME COMMIT, with a name such as v0.3" >&2; exit 3; }
 cd "$(dirname "$0")/.."

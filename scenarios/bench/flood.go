@@ -1,5 +1,3 @@
-// Package bench implements the benchmarks of the engine, gossip, CRDTs and compute kernels, and repeats them to compare
-// builds. Results for other simulators come from sim/bench and are shown as ratios.
 package bench
 
 import (

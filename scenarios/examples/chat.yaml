@@ -1,4 +1,4 @@
-# Read and unread, attachments and projects. docs/lgos/apps/chat.md describes the requests and the views.
+# Read and unread, attachments and projects. go doc ./node/internal/apps/chat describes the views.
 about: Ann reads a channel while Bob writes behind a partition. His message has an older clock, and still arrives unread.
 duration: 30s
 network: {latency: 40ms}

@@ -20,6 +20,48 @@
 // MathML that are hidden from all but screen readers, since they stand for layout such as the bar of a fraction. PDFium renders only
 // the text that may be hidden, without images, and for at most 40 billion units of fuel in a file; further such text counts as
 // possibly hidden.
+//
+// # What becomes text
+//
+// The editor lacks these, so they become text:
+//
+//   - Superscripts and subscripts: 10²⁴ and H₂O, or x^(n+k) where Unicode lacks a character. 1st, [4] and signs such as †
+//     stay as they are.
+//   - Office Math and MathML: 1 1/2, (a+b)/(2c), √9, "root(3, 27)", ∑ᵢ₌₁ⁿ i, [1, 2; 3, 4]. An unknown structure is "name(a,
+//     b)".
+//   - Fields of a form: the value or the chosen option, or ☒ and ☐. Passwords are left out.
+//   - Numbers of items: a list in digits, letters or Roman numerals. A new list begins wherever the numbers do not count up.
+//     A heading's number, a label such as 2.1 or Article IV, and a number below 1 are text.
+//   - Over 10 containers, of which a quote is one, a list two and a table three: the innermost ones are replaced by their
+//     blocks. Their items keep their numbers as text.
+//
+// # Limits on size
+//
+// A file is refused as size in these cases:
+//
+//   - It exceeds 32 MiB, 16 MiB of text, 400,000 blocks and runs, or 64 MiB as JSON. Hidden content counts.
+//   - It is HTML with over 1,000,000 tags and attributes.
+//   - It is a DOCX that unpacks to over 128 MiB or 5,000,000 elements.
+//   - It is a PDF with over 2,000 pages, or 1,000,000 lines, cells and font changes.
+//
+// Most size limits refuse a file within about 3 billion units of fuel, but a PDF's text is counted only as its pages are
+// read.
+//
+// # Changing and testing a parser
+//
+// The parsers use x/net/html, "cascadia", "csscolorparser" and PDFium ("go-pdfium"), in the sandbox. A PDF's blocks are
+// inferred outside it, on the same fuel. After changing a parser, node/ingest or node/agent/guest, run "go generate
+// ./internal/jobs/parsers".
+//
+// Two tests compare the parsers with other readers:
+//
+//	scripts/readers.sh
+//	go test -v ./internal/jobs/parsers -run 'RealReaders|PrintedPages'
+//
+// The first test compares non-space characters and numbers with mammoth 1.13.1, pdfjs-dist 6.5.438 and Chromium's innerText,
+// on three files and, if present, the 18 documents of the data sets. They differ only in footnotes' back links, dividing
+// hyphens, the refused scan, <q> and superscripts. The second reads back a PDF that Chromium prints from Hebrew, Arabic,
+// superscripts and subscripts.
 package parsers
 
 import (

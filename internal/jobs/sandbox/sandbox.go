@@ -1,6 +1,10 @@
 // Package sandbox computes the steps of agents, and runs the parsers of files, in wazero or in a browser's own engine.
 //
 // A step's outcome, its fuel included, depends only on the module and the step: not on the machine, and not on the engine.
+//
+// An instruction costs one unit of fuel, a function call one more per local variable, and a host call 200. Allocating,
+// filling, copying or passing 8 bytes costs one. Compiling is unmetered, but bounded by module.go, and cached in
+// lgos-sim/agents in the user's cache folder.
 package sandbox
 
 import (

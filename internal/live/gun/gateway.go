@@ -1,8 +1,5 @@
 //go:build !wasm
 
-// Package gun lets clients of GUN read, subscribe to and write a plain space, over GUN's wire protocol on a WebSocket.
-// The gateway is a client of a node, so its writes are signed operations of that node's user, within that user's rights.
-// docs/lgos/gun.md describes how souls map to the graph.
 package gun
 
 import (

@@ -1,5 +1,14 @@
 // Package engine runs the pretrained models as fast as this machine can, for the commands models and bench gpu: on ONNX
 // Runtime's WebGPU provider, or on all cores of the CPU. Simulations do not use it, since a digest must not depend on a GPU.
+//
+// Each time the provider loads a model, it must pass a check against the CPU on a small job. Embeddings must be within their
+// tolerance. Of the other models, each output tensor must be within 0.1 % of its greatest magnitude. The provider has a
+// process of its own, so a driver's crash is such a failure, as is a job of over 5 minutes.
+//
+//   - The generators and Whisper copy their key-value cache to the GPU and back for each token, and may be slower than on
+//     the CPU.
+//   - The provider refuses Debian 12's lavapipe. The tests run it on Chromium's SwiftShader, on Linux on amd64. The voice of
+//     "models speak" runs on one core.
 package engine
 
 import (

@@ -1,5 +1,8 @@
 // Package modelstore finds the files of pretrained models: in a folder, or else on Hugging Face. It returns no file that
 // lacks its pinned SHA-256.
+//
+// A download resumes from .partial-SHA256, and ends after three failures without progress. It waits out a rate limit five
+// times, for up to 10 minutes each.
 package modelstore
 
 import (

@@ -1,5 +1,11 @@
 // Package triage renders the page that a sweep or ci leaves: the findings by property, and below them the comparison of costs, the
 // changed lines that ran, and what was excused or never reached. The page is one file without scripts.
+//
+// "ci" writes it before each phase, after each finding and at the end, for all shards of the commit that share --out. A
+// sweep writes it at the end, also if it was interrupted, and covers its earlier sessions too. "sweep --only" writes none.
+//
+// A changed line counts if any shard ran it. After about 4,000 lines of diff, the remaining files only list the lines that
+// never ran.
 package triage
 
 import (

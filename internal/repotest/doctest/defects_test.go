@@ -13,6 +13,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
 
+// defectsTable is the page with the commands. The manual links to it.
+const defectsTable = "scenarios/testdata/defects/README.md"
+
 // shownDefect is a defect of one release, with the command that the manual gives for it.
 type shownDefect struct {
 	release, name, command string
@@ -24,7 +27,7 @@ type shownDefect struct {
 func TestKnownDefectsAreShown(t *testing.T) {
 	var shown []shownDefect
 	var got, want []string
-	for _, row := range tableUnder(t, "docs/reference/builds.md", "Known defects") {
+	for _, row := range tableUnder(t, defectsTable, "Known defects") {
 		releases := strings.Split(row[0], ", ")
 		for _, release := range releases {
 			shown = append(shown, shownDefect{release, row[1], strings.ReplaceAll(row[3], releases[0], release), releases[0]})
@@ -44,7 +47,7 @@ func TestKnownDefectsAreShown(t *testing.T) {
 	slices.Sort(got)
 	slices.Sort(want)
 	if !slices.Equal(got, want) {
-		t.Errorf("docs/reference/builds.md has commands for\n%q, want\n%q", got, want)
+		t.Errorf("%s has commands for\n%q, want\n%q", defectsTable, got, want)
 	}
 
 	for _, d := range slow.Cases(t, 24, shown) {

@@ -1,5 +1,19 @@
 // Package released lists the releases of lgos-sim. It imports nothing, so the checkers may use it. Each release also has its
 // node in internal/wasmnode/releases and its snapshot in internal/repotest/release/testdata, which the release guard compares with this list.
+//
+// docs/reference/compatibility.md says what to do in a mixed network. Beside v0.3 and later, a node of v0.2 or earlier also
+// differs in these ways:
+//
+//   - Messenger's files: fetches only from devices that announced a copy. For its own offers, "durable" covers only the
+//     operation.
+//   - Views: ignores the mentions of an edit in Chat and the lease of a join in Messenger, and differs on some deletions and
+//     the Hub's lists.
+//   - Invitations: accepts the resulting grants. If a Byzantine operation of an older kind changes an invitation, it applies
+//     the other mutations, while v0.3 ignores them all.
+//   - Calls: v0.2 exchanges voice, but drops captions.
+//   - Tasks: declines graph tasks of schema 5 and tasks in sealed spaces, and neither sends nor gets "taken", with which a
+//     worker confirms a private job. After a rollback, a task loses its link to Goals, and an analysis shows its raw
+//     "output".
 package released
 
 // The names of the releases.

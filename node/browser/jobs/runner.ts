@@ -1,5 +1,16 @@
 // Carries out the node's Run effects. Only this file and its imports are in the page's bundle: the code that computes is
 // downloaded by a worker, when a job first needs it. See docs/lgos/browser-jobs.md.
+//
+// The workers run sim/runner, compiled for js/wasm with the build tag tab.
+//
+//   - A crash or a missing file gives an error instead of a result. Memory that the browser denies counts as reaching the
+//     module's limit.
+//   - A worker ends after 120 s without a job. It can address 4 GiB, and loading a model holds several copies. The larger
+//     sizes of Whisper have not been run in a tab.
+//   - After a stack overflow or an ambiguous trap, wazero's slow interpreter repeats the job. It also validates every agent
+//     that is not built in.
+//   - A tab recognizes WebAssembly's traps only by the messages of V8.
+//   - A model falls back from WebGPU to the CPU if the embedding of a known text is off by a tenth of the tolerance.
 
 import offered from "./abilities.json";
 import { Lane, type Limits } from "./lane.ts";

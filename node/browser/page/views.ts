@@ -1,4 +1,4 @@
-// The parts of the node's views that the page reads. docs/lgos/apps has them in full.
+// The parts of the node's views that the page reads. The package comments in node/internal/apps have them in full.
 
 export type Role = "none" | "guest" | "member" | "admin" | "owner";
 

@@ -1,5 +1,16 @@
 // Package codec decodes client requests and encodes replies. Operations and frames have codecs of their own, which
 // carry unknown fields.
+//
+// A request with an unknown or repeated key is denied as "invalid", so that a misspelt condition is not taken for none.
+// There are two exceptions:
+//
+//   - "grant", "delegate", view_chat, the requests of compute and tasks, and chat's writes of channels, threads, messages
+//     and reactions accept any letter case.
+//   - "revoke", "recall", begin_epoch, sign_in, list_channels, search_index, and the requests of the graph, storage and
+//     remote spaces accept any letter case too. They ignore unknown and repeated keys, on which no right or limit depends,
+//     and note the first eight as "ignored".
+//
+// Operations and frames may carry unknown fields, which old nodes relay.
 package codec
 
 import (

@@ -1,10 +1,3 @@
-// Package enforce decides which operations of a space break the applications' domain rules (module.Rule). The result is
-// a function of the set of operations that the replica applies, and has no bearing on admission.
-//
-// Of the rest of the set, a verdict depends on two things, and is revised when they change:
-//   - the operations that it refers to, which a Byzantine author may leave out of its causal past so that they arrive
-//     later;
-//   - its author's role, if a rule asks for one, since the grant behind the role may be invalidated or restored.
 package enforce
 
 import (

@@ -1,9 +1,3 @@
-// Package tasks runs private tasks: a requester gives jobs to workers over direct links, and verifies their results by
-// the strategy that the task names. Unlike the public tasks of package compute, they cost the other replicas nothing,
-// and a worker can neither read another's result nor tell whether it is being checked.
-//
-// Only two things are operations: a worker's terms, and evidence against a worker. The requester keeps its tasks on its
-// disk and is responsible for all retries. A worker keeps only operands over a restart. docs/lgos/compute.md has the protocol.
 package tasks
 
 import (

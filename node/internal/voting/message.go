@@ -1,13 +1,3 @@
-// Package voting lets a space's beacons agree on its checkpoints, one height after another.
-//
-// The protocol is Tendermint's (Buchman, Kwon and Milosevic, arXiv 1807.04938). In each round one voter proposes a
-// checkpoint. A quorum of prevotes for it is a lock, and whoever has the lock of its round precommits. A quorum of
-// precommits is a certificate. A voter with a lock prevotes only for that checkpoint, until it sees a later lock. So once
-// a quorum has precommitted, no other checkpoint of that height gets a lock.
-//
-// It differs in how votes travel. A voter sends its whole Status whenever that changes, and repeats it, so lost frames
-// need no other repair, and a voter keeps one message of each peer. Prevotes are signed, so a lock convinces everyone.
-// There are no votes for nil: a round ends by a timeout, which starts once a quorum has reached the round.
 package voting
 
 import (

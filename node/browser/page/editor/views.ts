@@ -1,4 +1,4 @@
-// The parts of the editor's views that the panels read. docs/lgos/apps/editor.md has them in full.
+// The parts of the editor's views that the panels read. node/internal/apps/editor/doc.go has them in full.
 import type { Link } from "../records/links.tsx";
 import type { Hint } from "../views.ts";
 

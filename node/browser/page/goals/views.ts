@@ -1,4 +1,4 @@
-// The views of Goals, which docs/lgos/apps/goals.md has in full. days.ts says how the page reads their day numbers.
+// The views of Goals, which node/internal/apps/goals/doc.go has in full. days.ts says how the page reads their day numbers.
 import type { Link } from "../records/links.tsx";
 import type { Hint, Summary } from "../views.ts";
 

@@ -1,4 +1,4 @@
-// The views of Learn, which docs/lgos/apps/learn.md has in full.
+// The views of Learn, which node/internal/apps/learn/doc.go has in full.
 import type { Link } from "../records/links.tsx";
 import type { Hint, Summary } from "../views.ts";
 

@@ -1,4 +1,4 @@
-// The parts of Messenger's views that the page reads. docs/lgos/apps/messenger.md has them in full.
+// The parts of Messenger's views that the page reads. node/internal/apps/messenger/doc.go has them in full.
 
 import type { Hint } from "../views.ts";
 

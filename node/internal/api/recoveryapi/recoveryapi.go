@@ -1,5 +1,3 @@
-// Package recoveryapi shows users which of their writes have lost their effect, why, and what they contained. It reads
-// the journal, which keeps such operations, and needs no role: an author who was removed can still recover their work.
 package recoveryapi
 
 import (

@@ -1,5 +1,3 @@
-// Package editor is the application for rich-text documents, with comments, suggestions, branches and versions
-// (APP-EDITOR). Package document has the format of their content.
 package editor
 
 import (

@@ -1,5 +1,3 @@
-// Package goals is the application for planning: goals, milestones, tasks with dependencies, events and resources
-// (APP-GOALS). docs/lgos/apps/goals.md describes it.
 package goals
 
 import (

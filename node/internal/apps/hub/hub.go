@@ -1,5 +1,3 @@
-// Package hub shows the activity of all applications as feeds, notifications and priorities (APP-HUB). Activity is derived
-// from the journal. Only the settings of feeds, read marks and the digests of beacons are stored.
 package hub
 
 import (

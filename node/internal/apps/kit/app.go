@@ -1,7 +1,3 @@
-// Package kit turns the declaration of an application into a module: its types become domain rules, its writes validate
-// their fields and sign one operation each, and its views are maintained incrementally (APP, NODE-3).
-//
-// An application has no storage and no networking. It reads a Space and fills in a Draft.
 package kit
 
 import (

@@ -1,5 +1,3 @@
-// Package learn is the application for courses: their modules, lessons and assignments, and each learner's progress
-// (APP-LEARN). docs/lgos/apps/learn.md describes it.
 package learn
 
 import (

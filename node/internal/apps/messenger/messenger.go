@@ -1,7 +1,3 @@
-// Package messenger adds rooms, calls, files and voice to chat (APP-MESSENGER). docs/lgos/apps/messenger.md describes it.
-//
-// It has two modules. Module is a projection of the graph. MediaModule has the requests that need the node's keys or
-// direct frames: the graph says who may take part and where they are, and files and voice travel outside it.
 package messenger
 
 import (

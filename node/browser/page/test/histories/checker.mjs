@@ -1,5 +1,37 @@
 // Checks a history from what its users did and were shown. It knows nothing of the system under test.
-// docs/lgos/apps/editor-histories.md states the properties.
+// docs/lgos/apps/editor-histories.md has the results. To play one history, give the Go test -first-history N -histories 1.
+// PAGE_TRACE=1 prints it.
+//
+// All text consists of tokens, characters that occur once. The properties are:
+//
+//   - "untouched-blocks": an unedited block keeps its text.
+//   - "text-once": no view has a token twice.
+//   - "text-kept": a token stays unless it was removed, or a user who had not seen it deleted its block, row, column or
+//     table.
+//   - "text-in-its-block": tokens join and part only where users joined and split blocks.
+//   - "deleted-stays-deleted": a token returns only after its remover's undo or redo.
+//   - "same-change-once": two users' equal changes of structure act as one.
+//   - "rectangular-tables": rows are always equally long.
+//   - "cells-in-line": tokens keep their row and column.
+//   - "undo-own-only": undo and redo remove only what their user typed or had deleted.
+//   - "caret": a caret stays in a neighbouring token's block.
+//   - "convergence": all editors end equal.
+//   - "no-errors": nothing throws or is refused.
+//
+// A seed gives 11 blocks and 40 actions: typing, deletion, changes of structure, undo and redo. Both systems get the same
+// actions, which fall on different places once their documents differ. That makes about 37,500 effective commands and 1,800
+// changes by two users at once, and takes 12 CPU-minutes for LGOS and 4 for Yjs (2 cores of an AMD EPYC, Node.js 20).
+//
+//   - TipTap 3.35.3 runs under jsdom. One change of structure in eight is made by two users at once.
+//   - Before one action in six, its user disconnects or reconnects. After two in three, those online exchange all edits.
+//   - Three nodes of release 5 exchange operations by import_space, and reply slowly to one action in five.
+//   - Yjs 13.6.33 and "y-prosemirror" 1.3.7 use their defaults, with one undo step per action.
+//
+// These are the limits:
+//
+//   - The checker takes an empty block for any block, at that table depth, whose tokens its user did not see.
+//   - A history ends at its first exception. "same-change-once" leaves out commands that change nothing or only type.
+//   - There are no marks, pastes, spanning cells, branches or suggestions. intent covers the last two.
 import {commands} from './generator.mjs';
 import {same, sketch} from './view.mjs';
 

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -33,11 +34,12 @@ func newShrink() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "shrink RUN",
 		Short: "Reduce a failing run to a small plan that still fails",
-		Long: `shrink removes hosts, Byzantine behaviour, faults and requests from the plan of a failing run,
+		Long: `shrink removes spaces, hosts, Byzantine behaviour, faults and requests from a failing run's plan,
 simplifies the times and numbers of its faults, and simplifies its network. It keeps a change if the
 same property is still violated, and a bound on a metric must also keep its cause. The result is a
 plan that replay and explain accept. It is called fragile unless it also fails with 3 other network
-seeds.
+seeds. If it fails with fewer of them than RUN does, the last plan that did not is saved beside it,
+with -robust in its name.
 
 --story also writes the remaining requests as a scenario with steps, beside the plan. It fails in
 the same way with the seed that it names, and is meant to be read, and kept as a test.
@@ -83,7 +85,8 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	}
 	inputs := runInputs(arg, t)
 	storyFile := filepath.Join(filepath.Dir(f.out), storyName)
-	err = errors.Join(derived.RemoveUnedited(f.out, inputs), removeOutputs(cmd, "json"))
+	robustFile := robustName(f.out)
+	err = errors.Join(derived.RemoveUnedited(f.out, inputs), derived.RemoveUnedited(robustFile, inputs), removeOutputs(cmd, "json"))
 	if err == nil && f.story {
 		err = derived.RemoveUnedited(unusedName(storyFile, inputs), inputs)
 	}
@@ -102,11 +105,7 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 	case err != nil:
 		return err
 	}
-	b, err := s.Bytes(arg)
-	if err != nil {
-		return err
-	}
-	if err := writeInto(f.out, derived.WithChecksum(b)); err != nil {
+	if err := saveShrunk(f.out, s, arg); err != nil {
 		return err
 	}
 	if f.json != "" {
@@ -132,11 +131,33 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		p.row("stable  ", s.Luck())
 	}
 	fmt.Fprintln(p, withExec("replay  lgos-sim replay "+shell.Path(f.out)))
+	if s.Robust != nil {
+		robustFile = unusedName(robustFile, append(inputs, f.json))
+		if err := saveShrunk(robustFile, s.Robust, arg); err != nil {
+			return err
+		}
+		p.row("robust  ", fmt.Sprintf("%v; %s", s.Robust.After, s.Robust.Luck()))
+		fmt.Fprintln(p, withExec("replay  lgos-sim replay "+shell.Path(robustFile)))
+	}
 	if !f.story {
 		return nil
 	}
 	file := unusedName(storyFile, append(inputs, f.out, f.json))
 	return f.writeStory(p, status, s, file)
+}
+
+// robustName returns the file for the larger plan beside a fragile one.
+func robustName(file string) string {
+	return strings.TrimSuffix(file, filepath.Ext(file)) + "-robust.yaml"
+}
+
+// saveShrunk writes a plan that was shrunk from a run, so that it is known as a derived file.
+func saveShrunk(file string, s *search.Shrunk, run string) error {
+	text, err := s.Bytes(run)
+	if err != nil {
+		return err
+	}
+	return writeInto(file, derived.WithChecksum(text))
 }
 
 func (f *shrinkFlags) writeStory(p *printer, status *statusLine, s *search.Shrunk, file string) error {

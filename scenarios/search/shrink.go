@@ -53,7 +53,8 @@ type shrinker struct {
 	kind      Kind
 	secondary bool // the kind is not the first violation of its checker
 	cur       *scenarios.PlanFile
-	maxEvents uint64 // event limit of each candidate's run
+	adopted   []*scenarios.PlanFile // the input, and each smaller plan that failed
+	maxEvents uint64                // event limit of each candidate's run
 	fails     func(ctx context.Context, p *scenarios.PlanFile) bool
 	runs      map[[32]byte]*attempt
 	needed    map[[32]byte]bool // candidates that have been counted as tries
@@ -129,19 +130,32 @@ func shrink(p *scenarios.PlanFile, o Shrinking, focused bool) (*Shrunk, error) {
 		return nil, fmt.Errorf("%w: a second run does not repeat the failure %q", ErrNotFailing, s.out.Why)
 	}
 	s.passes()
-	s.out.Cause = s.bound.causeIn(s.cur)
-	s.tryOtherSeeds()
-	if s.out.Record, err = s.run(context.Background(), s.cur, trialSettings{}); err != nil {
+	stability := s.stabilityOf(s.cur)
+	s.out.Lucks, s.out.Failing = stability.Seeds, stability.Failing
+	shows, err := s.complete(&s.out, s.cur)
+	if err != nil {
 		return nil, err
 	}
-	s.out.Tries++
-	if s.shows(s.out.Record) {
-		s.out.Why = s.kind.Why(s.out.Record)
-	} else if focused && o.Context.Err() == nil {
+	if !shows && focused && o.Context.Err() == nil {
 		return nil, errNeedsAllCheckers
 	}
-	s.out.Plan = s.withWaivers()
-	return &s.out, nil
+	s.out.Robust, err = s.findRobust()
+	return &s.out, err
+}
+
+// complete runs an adopted plan with all checkers, describes it in out, and reports whether the run shows the failure.
+func (s *shrinker) complete(out *Shrunk, p *scenarios.PlanFile) (shows bool, err error) {
+	out.Record, err = s.run(context.Background(), p, trialSettings{})
+	if err != nil {
+		return false, err
+	}
+	s.out.Tries++
+	shows = s.shows(out.Record)
+	if shows {
+		out.Why = s.kind.Why(out.Record)
+	}
+	out.Cause, out.After, out.Plan = s.bound.causeIn(p), sizeOf(p), s.withWaivers(p, out)
+	return shows, nil
 }
 
 // trialSettings make a run cheaper, where it only has to show one failure.
@@ -294,6 +308,7 @@ func (s *shrinker) adoptFirst(doing string, list []*scenarios.PlanFile) (int, bo
 		if t.failed && s.failsByCause(p) {
 			s.cancel(keys[i+1:])
 			s.cur, s.out.After = p, sizeOf(p)
+			s.adopted = append(s.adopted, p)
 			s.reportProgress()
 			return i, true
 		}
@@ -351,7 +366,7 @@ func (s *shrinker) shows(r *results.Record) bool {
 
 // exhausted reports whether the budget is used up. Some runs are reserved for checking the result.
 func (s *shrinker) exhausted() bool {
-	reserved := otherSeeds + 1
+	reserved := otherSeeds + 1 + s.runsForRobust()
 	if len(s.bound.causes) > 0 { // a candidate takes two runs
 		reserved++
 	}
@@ -362,36 +377,6 @@ func (s *shrinker) reportProgress() {
 	if s.o.Say != nil {
 		s.o.Say(Step{s.doing, s.out.Tries, s.out.After})
 	}
-}
-
-// tryOtherSeeds runs the shrunk plan with other network seeds, in parallel.
-func (s *shrinker) tryOtherSeeds() {
-	s.doing = "trying other network seeds"
-	s.reportProgress()
-	held := make([]bool, otherSeeds)
-	parallel(otherSeeds, s.o.Jobs, func(i int) {
-		p := shrunk.WithOtherSeed(*s.cur, i+1)
-		held[i] = s.recurs(&p)
-	})
-	if s.o.Context.Err() != nil {
-		return
-	}
-	s.out.Lucks, s.out.Tries = otherSeeds, s.out.Tries+otherSeeds
-	for _, h := range held {
-		if h {
-			s.out.Failing++
-		}
-	}
-}
-
-// recurs reports whether a variation of the shrunk plan has the preserved failure.
-func (s *shrinker) recurs(p *scenarios.PlanFile) bool {
-	r, err := s.run(s.o.Context, p, trialSettings{onlyChecker: s.out.trials.onlyChecker})
-	if err != nil {
-		return false
-	}
-	problem, hasProblem := problemKind(r)
-	return shrunk.Recurs(r, s.kind.Name()) || hasProblem && problem == s.kind
 }
 
 // keyOf returns the hash of a plan's canonical text.

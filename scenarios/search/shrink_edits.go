@@ -269,6 +269,6 @@ func sizeOf(p *scenarios.PlanFile) Size {
 	for i := range p.Plan.Scripts {
 		size.Requests += requests(&p.Plan.Scripts[i])
 	}
-	size.Liars = p.Liars()
+	size.Liars, size.Spaces = p.Liars(), len(p.Scenario.Spaces)
 	return size
 }

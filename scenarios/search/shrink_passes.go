@@ -13,7 +13,7 @@ import (
 )
 
 // passes applies all reductions until the plan stops changing. Those that speed up runs most come first: whole kinds,
-// hosts, entries and requests, then the network and the times.
+// spaces, hosts, entries and requests, then the network and the times.
 func (s *shrinker) passes() {
 	s.servers = servers(s.cur)
 	s.adopt("removing the generators", s.withoutOtherExpectations(withoutGenerators(s.cur)))
@@ -26,6 +26,7 @@ func (s *shrinker) passes() {
 		}
 		for !s.scripted() && s.adoptAny("shortening idle time", shorterIdleTimes(s.cur)) {
 		}
+		s.minimize("removing spaces", len(s.cur.Scenario.Spaces), s.keepSpaces)
 		s.adoptAny("keeping only a few hosts", s.smallSubsets())
 		s.removeHosts()
 		s.minimize("removing scripts and faults", len(s.cur.Plan.Scripts)+len(s.cur.Plan.Faults), keepEntries)
@@ -286,17 +287,17 @@ func earlierEnds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	return []*scenarios.PlanFile{earlierCalm(q), earlierCalm(p)}
 }
 
-// withWaivers prepares the shrunk plan to pass once its bug is fixed. It waives the checkers that may have nothing left
+// withWaivers prepares a shrunk plan to pass once its bug is fixed. It waives the checkers that may have nothing left
 // to check, and drops the required share of durable requests unless that is what fails.
-func (s *shrinker) withWaivers() *scenarios.PlanFile {
-	q := *s.cur
-	q.Scenario.About = shrunk.About(s.out.Why)
+func (s *shrinker) withWaivers(p *scenarios.PlanFile, out *Shrunk) *scenarios.PlanFile {
+	q := *p
+	q.Scenario.About = shrunk.About(out.Why)
 	q.Scenario.Waive = slices.DeleteFunc(slices.Clone(q.Scenario.Waive), func(w scenarios.Waiver) bool { return w.Property == "" })
-	q.Bound = s.out.Record.Bound
+	q.Bound = out.Record.Bound
 	if s.violation.Symptom != results.Shortfall {
 		q.Scenario.Durable, q.Scenario.DurableWhy = noShare, "the plan was shrunk for another failure"
 	}
-	for _, v := range s.out.Record.Verdicts {
+	for _, v := range out.Record.Verdicts {
 		if v.Outcome != results.Pass {
 			q.Scenario.Waive = append(q.Scenario.Waive, spec.ShrunkWaiver(v.Checker, s.kind.Checker))
 		}

@@ -16,6 +16,7 @@ import (
 type Size struct {
 	Hosts    int     `json:"hosts"`
 	Liars    int     `json:"liars"`
+	Spaces   int     `json:"spaces"`
 	Entries  int     `json:"entries"`  // client scripts and fault windows
 	Windows  int     `json:"windows"`  // fault windows
 	Requests int     `json:"requests"` // scheduled by scripts
@@ -40,6 +41,9 @@ type Shrunk struct {
 
 	Plan   *scenarios.PlanFile `json:"-"`
 	Record *results.Record     `json:"-"` // of the run of Plan
+
+	// Robust is nil unless Plan fails with fewer other network seeds than the input. It is then the last larger plan that does not.
+	Robust *Shrunk `json:"-"`
 
 	kind     Kind
 	trials   trialSettings       // with which the failure shows
@@ -96,6 +100,9 @@ func (z Size) String() string {
 	hosts := plural.Count(z.Hosts, "host")
 	if z.Liars > 0 {
 		hosts += fmt.Sprintf(" (%d Byzantine)", z.Liars)
+	}
+	if z.Spaces > 1 {
+		hosts += fmt.Sprintf(" in %d spaces", z.Spaces)
 	}
 	parts := []string{hosts, plural.Count(z.Entries-z.Windows, "client script")}
 	if z.Windows > 0 {

@@ -86,7 +86,7 @@ func TestExcused(t *testing.T) {
 	for symptom, want := range map[results.Symptom]float64{results.Shortfall: 0.8, results.Missing: noShare, results.Incorrect: noShare} {
 		s := &shrinker{violation: results.Violation{Symptom: symptom}, cur: &scenarios.PlanFile{Scenario: scenarios.Scenario{Durable: 0.8}}}
 		s.out.Record = &results.Record{}
-		if got := s.withWaivers().Scenario.Durable; got != want {
+		if got := s.withWaivers(s.cur, &s.out).Scenario.Durable; got != want {
 			t.Errorf("symptom %q: a share of %v is required, want %v", symptom, got, want)
 		}
 	}

@@ -21,7 +21,7 @@ var (
 	generatedName = regexp.MustCompile(`^(report\.html|events\.gz|nodes\.log|host-\d+\.recording|(cpu|heap)\.pprof|` +
 		`linearizability\.(tsv|html)|explain\.(html|txt)|unshrunk\.yaml)$`)
 	// editableName matches those that a user may have written or edited. They are derived only with a valid checksum.
-	editableName = regexp.MustCompile(`^(shrunk|story|explored-\d+)(-again)*\.yaml$`)
+	editableName = regexp.MustCompile(`^(shrunk|shrunk-robust|story|explored-\d+)(-again)*\.yaml$`)
 )
 
 const checksumPrefix = "# lgos-sim may replace this file unless you edit or rename it. Checksum: "

@@ -110,11 +110,17 @@ func TestDirectedSearch(t *testing.T) {
 	plan := regexp.MustCompile(`replay  lgos-sim replay (.*)`).FindStringSubmatch(got)[1]
 	requireMatches(t, c.run(exitPass, binary, "replay", plan), `^same    digest and verdicts as recorded`)
 
+	const cause = `cause +the first difference from \w+ is at (?s:.*?)Changed\s+in\s+that\s+step:\s+node/replica/replica\.go:\d+`
+	requireMatches(t, got, `^ +shrunk  to 3 hosts`, `^ +`+cause)
+	shrunk := filepath.Join(filepath.Dir(plan), shrunkName)
+	requireMatches(t, c.run(exitPass, binary, "explain", shrunk, "--base", "HEAD", "--moments", "0"), `^`+cause)
+	requireMatches(t, c.run(exitPass, binary, "explain", shrunk, "--base", binary, "--moments", "0"), `fails\s+in\s+this\s+plan\s+too`)
+
 	c.commit()
 	common := []string{"ci", "--base", "HEAD~1", "--commit", "0123456", "-j", "1", "--repeat", "0", "--compare", "none", "--annotations", "github", "--out", out}
 	// The last of so many shards has no plan or scenario, which would find the bug first.
 	got = c.run(exitFail, binary, append(common, "--shard", "1000/1000", "--seeds", "3000")...)
-	requireMatches(t, got, `^fail    durability/receipt-quorum: `, `^found   in the directed search, `, `^base    \w+ does not violate `, `^shrunk  to `,
+	requireMatches(t, got, `^fail    durability/receipt-quorum: `, `^found   in the directed search, `, `^base    \w+ does not violate `, `^shrunk  to `, `^`+cause,
 		`^search  directed, 3 runs: `, `^sweep   3 runs: `, unreached, `^::notice title=no run reached node/replica/replica\.go.*,file=node/replica/replica\.go,line=\d+::`)
 	checkDirectedPage(t, out)
 	summary, err := os.ReadFile(filepath.Join(out, ci.SummaryName))

@@ -22,7 +22,7 @@ const pageName = "explain.html"
 func newExplain() *cobra.Command {
 	f := &replayFlags{}
 	var opts explain.Options
-	var out, compare string
+	var out, compare, base string
 	cmd := &cobra.Command{
 		Use:   "explain RUN",
 		Short: "Explain why a run fails",
@@ -36,13 +36,15 @@ finds the first moment at which they do. Reruns with other network seeds show wh
 stable, and when it became likely. The same story, with a diagram, is written to OUT/explain.html.
 
 --without shows what one fault changes. --compare explains the first event at which an earlier build
-behaves differently; the run need not fail.
+behaves differently; the run need not fail. With --base, the cause of a failure that the base does
+not have is the first step in which the builds differ, with the changed lines that ran in it.
 
 RUN is a record, its folder, a plan, or NAME@SEED. Exit codes: 0 explained; 2 there is no
 violation, or both builds behave the same; 3 usage or setup error.`,
 		Example: `  lgos-sim explain results/runs/partition-heal-7
   lgos-sim explain canary@1 --moments 0
   lgos-sim explain partition-heal@7 --without partition#1
+  lgos-sim explain shrunk.yaml --base main
   lgos-sim explain roles-change@3 --compare HEAD~1`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -77,6 +79,13 @@ violation, or both builds behave the same; 3 usage or setup error.`,
 				}
 				opts.Moments = 0
 			}
+			if base != "" {
+				remove, err := explainWithBase(cmd.Context(), base, &opts)
+				if err != nil {
+					return err
+				}
+				defer remove()
+			}
 			r, err := explain.Run(t.run, opts)
 			if errors.Is(err, explain.ErrNothing) {
 				return exit{exitNotGreen, err.Error()}
@@ -108,6 +117,8 @@ violation, or both builds behave the same; 3 usage or setup error.`,
 	fs.IntVarP(&opts.Jobs, "jobs", "j", 0, "parallel runs; 0 is one per core")
 	fs.StringVar(&opts.Without, "without", "", "compare with a run without `FAULT`: KIND, or KIND#N for the N-th window")
 	fs.StringVar(&compare, "compare", "", "explain how `OTHER`, an lgos-sim binary or a git revision, differs")
+	fs.StringVar(&base, "base", "", "find the cause by comparing with `OTHER`, a git revision or a binary that passes")
+	cmd.MarkFlagsMutuallyExclusive("base", "compare")
 	fs.StringVar(&out, "out", "", "`FOLDER` for "+pageName+" (default: beside the record or plan,\nor "+runsDir+"/NAME-SEED)")
 	fs.StringVar(&f.device, "device", "cpu", "compute device: cpu, webgpu or auto")
 	fs.IntVar(&f.nodes, "nodes", 0, "number of nodes, for NAME@SEED")

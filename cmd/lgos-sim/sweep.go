@@ -213,7 +213,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	unwritten := f.writePage(cmd.Context(), p, f.page(&s, args), o.Limits, nil)
+	unwritten := f.writePage(cmd.Context(), p, f.page(&s, args), o.Limits, directedEvidence{})
 	verdict := f.finish(p, s, args)
 	return firstError(unwritten, verdict)
 }

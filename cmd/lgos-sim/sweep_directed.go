@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"time"
 
@@ -84,11 +85,12 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	tests := f.shortTests(ctx, p, d)
 	var unsaved error
 	var findings []triage.Finding
+	var failed *search.DirectedRun // the last
 	bounds := search.DirectedSearch{Runs: o.Runs, For: o.For, Ahead: o.Ahead, Limits: o.Limits}
 	bounds.Found = func(run *search.DirectedRun) bool {
 		var finding triage.Finding
 		finding, unsaved = f.reportDirected(ctx, p, d, run)
-		findings = append(findings, finding)
+		findings, failed = append(findings, finding), run
 		return unsaved == nil && !f.directed && !f.failFast
 	}
 	lastProgress := time.Now()
@@ -107,6 +109,15 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	if tests.Failed() {
 		outcome, why = results.Fail, ""
 	}
+	var evidence directedEvidence
+	if f.directed && failed != nil {
+		temp, err := os.MkdirTemp("", "lgos-sim-before-")
+		if err != nil {
+			return err
+		}
+		defer os.RemoveAll(temp)
+		evidence = f.findCause(ctx, p, d, failed, &findings[len(findings)-1], temp)
+	}
 	page := f.directedPage(&s, findings, outcome, why)
 	if tests.Failed() {
 		page.Warnings = append(page.Warnings, "Short tests: "+tests.String()+".")
@@ -114,7 +125,7 @@ func (f *sweepFlags) runProbed(ctx context.Context, p *printer, o *search.SweepO
 	unwritten := page.Coverage.AddDirectedWarnings(&s, f.directedCommand, func(rule string) string {
 		return filepath.Join(f.out, fmt.Sprintf("directed-%d-warning-%s", f.seed, rule))
 	})
-	unwritten = firstError(unwritten, f.writePage(ctx, p, page, o.Limits, d.ChangedLines(ctx)))
+	unwritten = firstError(unwritten, f.writePage(ctx, p, page, o.Limits, evidence))
 	p.ruleWarnings(&page.Coverage)
 	f.printProbed(p, &s, tests, outcome)
 	return firstError(unwritten, exitFor(outcome, why))

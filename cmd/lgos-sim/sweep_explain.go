@@ -27,8 +27,8 @@ const (
 const determinismChecker = "determinism"
 
 // writePage explains the first findings of a page, new ones before older ones, and writes it to --out. It also writes the page
-// before it repeats any run, in case the process is killed. changed is nil unless the sweep is directed.
-func (f *sweepFlags) writePage(ctx context.Context, p *printer, page *triage.Page, limits scenarios.Limits, changed explain.ChangedLines) error {
+// before it repeats any run, in case the process is killed.
+func (f *sweepFlags) writePage(ctx context.Context, p *printer, page *triage.Page, limits scenarios.Limits, e directedEvidence) error {
 	slices.SortStableFunc(page.Findings, func(a, b triage.Finding) int { return cmp.Compare(a.Status, b.Status) })
 	var chosen []*triage.Finding
 	for i := range page.Findings {
@@ -45,7 +45,7 @@ func (f *sweepFlags) writePage(ctx context.Context, p *printer, page *triage.Pag
 	}
 	fmt.Fprintf(p, "  explaining %s…\n", plural(len(chosen), "finding"))
 	for _, finding := range chosen {
-		finding.Explanation, err = explainSaved(ctx, filepath.Join(f.out, finding.Folder), finding.Kind, limits, changed)
+		finding.Explanation, err = explainSaved(ctx, filepath.Join(f.out, finding.Folder), finding.Kind, limits, e)
 		if err != nil {
 			finding.Unexplained = err.Error()
 		}
@@ -77,7 +77,7 @@ func (f *sweepFlags) whyUnexplained(finding *triage.Finding, others int) string 
 }
 
 // explainSaved explains a failure of the run in a folder, and leaves explain's page there. It does not try other network seeds.
-func explainSaved(ctx context.Context, dir string, kind search.Kind, limits scenarios.Limits, changed explain.ChangedLines) (_ triage.Explanation, err error) {
+func explainSaved(ctx context.Context, dir string, kind search.Kind, limits scenarios.Limits, e directedEvidence) (_ triage.Explanation, err error) {
 	defer func() { // the sweep's verdict stands whatever happens here
 		if x := recover(); x != nil {
 			err = fmt.Errorf("explaining the run panicked: %v", x)
@@ -92,8 +92,15 @@ func explainSaved(ctx context.Context, dir string, kind search.Kind, limits scen
 	case t.record.Problem.Hung():
 		return triage.Explanation{}, errors.New("a run that hangs cannot be repeated in this process")
 	}
+	name := t.record.Name()
+	if e.shrunk != "" {
+		t, err = findRun(e.shrunk)
+		if err != nil {
+			return triage.Explanation{}, err
+		}
+	}
 	began := time.Now()
-	o := explain.Options{Checker: kind.Name(), ChangedLines: changed}
+	o := explain.Options{Checker: kind.Name(), ChangedLines: e.changedLines, FirstDifference: e.firstDifference}
 	o.Set = scenarios.Settings{Device: "cpu", Limits: scenarios.Limits{MaxEvents: search.SweepEvents, MaxMem: limits.MaxMem}}
 	o.Set.Stop = func() string {
 		if time.Since(began) > explainTimeout {
@@ -105,7 +112,7 @@ func explainSaved(ctx context.Context, dir string, kind search.Kind, limits scen
 	if err != nil {
 		return triage.Explanation{}, err
 	}
-	page, err := story.Page(t.record.Name())
+	page, err := story.Page(name)
 	if err == nil {
 		err = results.WriteFile(filepath.Join(dir, pageName), page)
 	}

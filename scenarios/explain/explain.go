@@ -32,6 +32,8 @@ type Options struct {
 	Say     func(string)       // receives one-line progress messages
 
 	ChangedLines ChangedLines // finds the lines of an edit that the story's steps ran; may be nil
+
+	FirstDifference FirstDifference // compares the run with that of a base; may be nil
 }
 
 // ErrNothing is wrapped in the error that Run returns if no checker failed, and no known defect showed.
@@ -140,6 +142,9 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	r.storyInputs = t.inputsOf(r.Story)
 	if wrongResult != nil {
 		r.conclusions = append(r.conclusions, describeWrongResult(wrongResult))
+	}
+	if opts.FirstDifference != nil {
+		x.compareWithBase(r)
 	}
 	if opts.ChangedLines != nil {
 		x.markChangedLines(r)

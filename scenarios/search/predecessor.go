@@ -1,9 +1,7 @@
 package search
 
 import (
-	"bufio"
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,7 +12,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/sim"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 )
 
 // Predecessor is an earlier build of the command, for differential testing. Running the same plans in both builds shows
@@ -27,7 +25,7 @@ type Predecessor struct {
 // Digest returns the predecessor's digest for a plan. It fails if, for example, the plan names something that the
 // predecessor does not know.
 func (b *Predecessor) Digest(ctx context.Context, plan []byte) (string, error) {
-	file, err := temporaryPlan(plan)
+	file, err := earlier.TemporaryPlan(plan)
 	if err != nil {
 		return "", err
 	}
@@ -53,59 +51,18 @@ func DigestOf(ctx context.Context, binary string, args ...string) (string, error
 	return "", fmt.Errorf("%w\n%s", err, bytes.TrimSpace(output.Bytes()))
 }
 
+// Behaviour is the checker name under which a difference between two builds is reported.
+const Behaviour = earlier.Behaviour
+
 // Compare runs a plan in both builds up to the first event that differs. The record covers only the comparison: it has
 // a failed Behaviour verdict if there is such an event, and passes otherwise.
 func (b *Predecessor) Compare(ctx context.Context, p *scenarios.PlanFile, set scenarios.Settings) (*results.Record, error) {
-	text, err := p.Bytes()
+	c, err := earlier.Compare(ctx, b.Binary, p, set)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%s: %w", b.Name, err)
 	}
-	file, err := temporaryPlan(text)
-	if err != nil {
-		return nil, err
-	}
-	defer os.RemoveAll(filepath.Dir(file))
-	inner, cancel := context.WithCancel(ctx)
-	defer cancel()
-	c := exec.CommandContext(inner, b.Binary, "trace", file)
-	c.Env = append(os.Environ(), "GOMAXPROCS=1")
-	var output bytes.Buffer
-	c.Stderr = &output
-	out, err := c.StdoutPipe()
-	if err != nil {
-		return nil, err
-	}
-	if err := c.Start(); err != nil {
-		return nil, err
-	}
-	observer := &comparison{before: bufio.NewReaderSize(out, 1<<16), steps: map[sim.HostID]commonStep{}}
-	stop := set.Stop
-	set.Observe = observer
-	set.Stop = func() string {
-		if observer.verdict != nil {
-			return "the builds part"
-		}
-		if stop != nil {
-			return stop()
-		}
-		return ""
-	}
-	o, err := p.Run(set)
-	if err == nil && observer.verdict == nil && o.Record.Cut == "" {
-		observer.end(o.Record.Virtual)
-	}
-	cancel()
-	ended := c.Wait()
-	switch {
-	case cmp.Or(err, ctx.Err()) != nil:
-		return nil, cmp.Or(err, ctx.Err()) // a truncated trace does not mean that the run ended
-	case observer.events == 0 && ended != nil && output.Len() > 0:
-		return nil, fmt.Errorf("%s: %s", b.Name, bytes.TrimSpace(output.Bytes()))
-	case observer.verdict == nil && o.Record.Cut != "":
-		return nil, errors.New(o.Record.Cut)
-	}
-	r := &results.Record{Outcome: results.Pass, Events: o.Record.Events}
-	if v := observer.verdict; v != nil {
+	r := &results.Record{Outcome: results.Pass, Events: c.Events}
+	if v := c.Verdict; v != nil {
 		r.Outcome, r.Why, r.Verdicts = results.Fail, v.Why, []results.Verdict{*v}
 	}
 	return r, nil

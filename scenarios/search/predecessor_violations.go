@@ -2,12 +2,8 @@ package search
 
 import (
 	"context"
-	"errors"
-	"os"
-	"path/filepath"
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
@@ -42,18 +38,4 @@ func (b *Predecessor) violations(ctx context.Context, p *scenarios.PlanFile) ([]
 		return nil, err
 	}
 	return r.Violated, nil
-}
-
-// temporaryPlan writes a plan for another build into a new folder, which the caller removes.
-func temporaryPlan(text []byte) (file string, err error) {
-	dir, err := os.MkdirTemp("", "lgos-before-")
-	if err != nil {
-		return "", err
-	}
-	file = filepath.Join(dir, results.PlanName)
-	err = os.WriteFile(file, earlier.Readable(text), 0o644)
-	if err != nil {
-		return "", errors.Join(err, os.RemoveAll(dir))
-	}
-	return file, nil
 }

@@ -33,18 +33,21 @@ func (r *Result) Says(outcome results.Outcome, why string) bool {
 	return slices.ContainsFunc(r.rows, func(row string) bool { return strings.HasPrefix(row+" ", want) })
 }
 
+// Has reports whether the run violates the property of a failure. If that has none, as a panic, any failure may be the same.
+func (r *Result) Has(failure *results.Verdict) bool {
+	if id := failure.FirstViolation().Property; id != "" {
+		return slices.Contains(r.Violated, id)
+	}
+	return len(r.rows) > 0
+}
+
 // Replay runs a plan. An error means that the build gave no verdict.
 func Replay(ctx context.Context, binary string, plan []byte) (*Result, error) {
-	dir, err := os.MkdirTemp("", "lgos-before-")
+	file, err := TemporaryPlan(plan)
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir)
-	file := filepath.Join(dir, results.PlanName)
-	err = os.WriteFile(file, Readable(plan), 0o644)
-	if err != nil {
-		return nil, err
-	}
+	defer os.RemoveAll(filepath.Dir(file))
 	return execute(ctx, binary, "plan", "replay", file)
 }
 

@@ -2,6 +2,9 @@ package earlier
 
 import (
 	"bytes"
+	"errors"
+	"os"
+	"path/filepath"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -25,4 +28,18 @@ func Readable(plan []byte) []byte {
 		return plan
 	}
 	return text
+}
+
+// TemporaryPlan writes a plan for another build into a new folder, which the caller removes.
+func TemporaryPlan(text []byte) (file string, err error) {
+	dir, err := os.MkdirTemp("", "lgos-before-")
+	if err != nil {
+		return "", err
+	}
+	file = filepath.Join(dir, results.PlanName)
+	err = os.WriteFile(file, Readable(text), 0o644)
+	if err != nil {
+		return "", errors.Join(err, os.RemoveAll(dir))
+	}
+	return file, nil
 }

@@ -31,6 +31,7 @@ type recorder struct {
 	inputs  int     // of all hosts so far
 	wanted  []int   // see Request.Steps
 	inSteps [][]int // see Result.InSteps
+	history history
 }
 
 func (*recorder) Name() string                   { return "probes" }
@@ -43,6 +44,7 @@ func (*recorder) Wants() sim.Kinds { return sim.OnDial - 1 | sim.OnDescribed }
 func (r *recorder) Observe(e *sim.Event) {
 	r.host, r.at = e.Host, e.Key.At
 	r.inputs++
+	r.history.begin(e)
 }
 
 // noteWantedStep keeps the blocks that a host has just run, if the request asks for the current step.
@@ -129,6 +131,7 @@ func (p *watchedProcess) Step(now step.Now, in step.Input, out *step.Effects) {
 
 func (p *watchedProcess) step(now step.Now, in step.Input, out *step.Effects) {
 	defer p.recorder.noteWantedStep(p.host) // also if the step panics
+	defer p.recorder.history.note(p.recorder.flags)
 	p.Process.Step(now, in, out)
 }
 

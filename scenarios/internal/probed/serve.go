@@ -3,6 +3,7 @@
 package probed
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
 	"io"
@@ -11,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/source/change/probe"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 )
 
 // ChildPackage is the main package that calls Serve, relative to the module.
@@ -24,6 +26,11 @@ type Request struct {
 	Brief             bool // if the run passes, its Result has no Plan, and its Record only Outcome, Events and Nodes
 
 	Steps []int // for Result.InSteps: numbers of steps, which count the inputs of all hosts from 0
+
+	Enough, OnlyChecker string // see scenarios.Settings
+
+	// Base is another binary. The Result then has the comparison with it, and the History up to the first difference.
+	Base string
 }
 
 // Result describes a run.
@@ -36,6 +43,9 @@ type Result struct {
 	CPU       time.Duration
 
 	InSteps [][]int // for each of the request's Steps, the blocks that ran in it
+
+	Compared *earlier.Compared
+	History  []Use
 }
 
 // reply is a Result or an error, as it travels.
@@ -59,10 +69,19 @@ func Run(q Request) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	var compared *earlier.Compared
+	if q.Base != "" {
+		compared, err = earlier.Compare(context.Background(), q.Base, plan, scenarios.Settings{Limits: q.Limits})
+		if err != nil {
+			return nil, err
+		}
+		clear(probe.Blocks[:q.Blocks])
+	}
 	clear(probe.Functions[:q.Functions])
 	r := &recorder{flags: probe.Blocks[:q.Blocks], calm: plan.Plan.Calm, reaches: make([]*Reach, q.Blocks)}
 	r.wanted, r.inSteps = q.Steps, make([][]int, len(q.Steps))
-	set := scenarios.Settings{Limits: q.Limits, NoHashes: true, Brief: q.Brief}
+	r.history = newHistory(compared)
+	set := scenarios.Settings{Limits: q.Limits, NoHashes: true, Brief: q.Brief, Enough: q.Enough, OnlyChecker: q.OnlyChecker}
 	if q.Blocks > 0 {
 		set.Observe = r
 	}
@@ -76,7 +95,7 @@ func Run(q Request) (*Result, error) {
 		functions[i/8] |= flag << (i % 8)
 	}
 	return &Result{Record: &o.Record, Plan: o.Plan, Reached: r.reached(), Setup: r.setup, Functions: functions,
-		CPU: scenarios.CPUTime() - began, InSteps: r.inSteps}, nil
+		CPU: scenarios.CPUTime() - began, InSteps: r.inSteps, Compared: compared, History: r.history.uses}, nil
 }
 
 // Serve answers requests until its input ends. It then returns at once, even during a run: the parent is gone.

@@ -103,11 +103,9 @@ func (r *runner) tryOnBase(run failedRun) error {
 	}
 	share, done := r.time.startFinding()
 	defer done()
-	if r.base == nil && r.baseErr == nil {
-		r.base, r.baseErr = r.Base(r.ctx)
-	}
-	if r.baseErr != nil {
-		return r.baseErr
+	err = r.buildBase()
+	if err != nil {
+		return err
 	}
 	if share != 0 {
 		share = max(share, minRunTime) + 2*time.Duration(rec.Cost.Wall) // the verdict matters more than the budget
@@ -130,6 +128,14 @@ func (r *runner) tryOnBase(run failedRun) error {
 		return err
 	}
 	return r.notViolated(left, "with any of the network seeds tried")
+}
+
+// buildBase sets r.base. It tries only once.
+func (r *runner) buildBase() error {
+	if r.base == nil && r.baseErr == nil {
+		r.base, r.baseErr = r.Base(r.ctx)
+	}
+	return r.baseErr
 }
 
 func (r *runner) notViolated(properties []string, where string) error {

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
+	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/internal/output/triage"
 	"github.com/lifegraph-os/lgos-sim/internal/text/logtext"
 	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
@@ -25,6 +26,7 @@ import (
 const (
 	findsName    = "finds"
 	unshrunkName = "unshrunk.yaml"
+	robustName   = "shrunk-robust.yaml"
 	explainName  = "explain.html"
 	storyName    = "explain.txt"
 )
@@ -299,7 +301,7 @@ func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *resu
 		return err
 	}
 	if f.Shrunk != nil {
-		if err := results.WriteFile(filepath.Join(f.Dir, unshrunkName), whole); err != nil {
+		if err := errors.Join(results.WriteFile(filepath.Join(f.Dir, unshrunkName), whole), f.saveRobust()); err != nil {
 			return err
 		}
 	}
@@ -312,6 +314,18 @@ func (r *runner) save(f *Find, plan *scenarios.PlanFile, whole []byte, rec *resu
 		return nil
 	}
 	return r.explain(f, plan, rec, share)
+}
+
+// saveRobust writes the larger plan that depends less on the network seed, if shrinking has left one.
+func (f *Find) saveRobust() error {
+	if f.Shrunk.Robust == nil {
+		return nil
+	}
+	text, err := f.Shrunk.Robust.Bytes(f.Run)
+	if err != nil {
+		return err
+	}
+	return results.WriteFile(filepath.Join(f.Dir, robustName), derived.WithChecksum(text))
 }
 
 // savingLog returns a function that runs a plan, and writes the log of its external nodes to a folder. The log of a run that
@@ -340,6 +354,7 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 		f.Untold = reserveSpent
 		return nil
 	}
+	hasBase := r.Base != nil && f.difference == nil && rec.Outcome == results.Fail && !scenarios.IsExternal(plan.Scenario) && r.buildBase() == nil
 	ctx, cancel := within(r.ctx, share/3)
 	defer cancel()
 	o := explain.Options{Checker: f.Kind.Checker, Parted: f.difference, Moments: moments, Tries: tries, Jobs: r.Jobs}
@@ -349,8 +364,12 @@ func (r *runner) explain(f *Find, plan *scenarios.PlanFile, rec *results.Record,
 	if f.difference != nil || share > 0 && time.Duration(rec.Cost.Wall)*moments*tries/time.Duration(r.Jobs) > share/6 {
 		o.Moments = 0
 	}
+	var director *search.Director
 	if r.directs() {
-		o.ChangedLines = r.director.ChangedLines(ctx)
+		director, o.ChangedLines = r.director, r.director.ChangedLines(ctx)
+	}
+	if hasBase {
+		o.FirstDifference = r.base.FirstDifference(ctx, director)
 	}
 	o.Set.Limits.MaxMem = r.MaxMem
 	o.Set.Stop = stopWith(ctx, "its share of the budget was used up")
@@ -444,8 +463,11 @@ func (f *Find) ShrinkText() string {
 		luck = "fragile"
 	}
 	how := f.Shrunk.Luck()
+	if robust := f.Shrunk.Robust; robust != nil {
+		how += fmt.Sprintf("; the larger %s %s", robustName, robust.Luck())
+	}
 	if f.difference != nil {
-		how = strings.Replace(how, "fails", "differs", 1)
+		how = strings.ReplaceAll(how, "fails", "differs")
 	}
 	return fmt.Sprintf("to %s; from %s; took %s; %s: %s", f.Shrunk.After, f.Shrunk.Before, f.Shrunk.Effort(), luck, how)
 }

@@ -1,4 +1,4 @@
-package search
+package earlier
 
 import (
 	"bufio"
@@ -22,11 +22,12 @@ import (
 // Behaviour is the checker name under which a difference between two builds is reported.
 const Behaviour = "behaviour"
 
-// comparison is an observer that compares a run's events with a predecessor's trace.
+// comparison is an observer that compares a run's events with the other build's trace.
 type comparison struct {
 	before  *bufio.Reader
-	events  int                       // read from the predecessor
+	events  int                       // read from the other build
 	steps   map[sim.HostID]commonStep // the latest step of each host; steps of different hosts interleave
+	latest  string                    // the id of the last input that both builds have
 	verdict *results.Verdict
 }
 
@@ -41,7 +42,7 @@ func (c *comparison) Wants() sim.Kinds               { return (&scenarios.Tracer
 func (c *comparison) Sample(time.Duration, sim.View) {}
 func (c *comparison) Verdict(sim.End) sim.Verdict    { return sim.Verdict{Checker: Behaviour} }
 
-// next returns the next line of the predecessor's trace, or "" at its end.
+// next returns the next line of the other build's trace, or "" at its end.
 func (c *comparison) next() string {
 	line, err := c.before.ReadString('\n')
 	if err != nil && !errors.Is(err, io.EOF) {
@@ -65,13 +66,13 @@ func (c *comparison) Observe(e *sim.Event) {
 	}
 	s := c.steps[e.Host]
 	if e.Index < 0 {
-		s = commonStep{input: now}
+		s, c.latest = commonStep{input: now}, e.ID()
 	}
 	s.op = cmp.Or(s.op, notedOperation(now))
 	c.steps[e.Host] = s
 }
 
-// end reports a divergence if the predecessor's trace continues after this run has ended.
+// end reports a divergence if the other build's trace continues after this run has ended.
 func (c *comparison) end(at results.Seconds) {
 	if before := c.next(); before != "" {
 		c.reportDivergence("", before, at)
@@ -137,7 +138,7 @@ func (c *comparison) reportDivergence(now, before string, at results.Seconds) {
 	if s := c.steps[first.host]; c.stepStarted(&first) {
 		input, _ := parseTraceLine(s.input)
 		event, about = input.id, cmp.Or(s.op, about)
-		remarks = append(remarks, "while handling "+describeInput(stripPayloads(input.what)))
+		remarks = append(remarks, "while handling "+Handling(s.input))
 		if words := strings.Fields(input.what); len(words) > 1 && words[0] == "request" {
 			violation.Request, _ = strconv.ParseUint(words[1], 10, 64) // 0 is no request
 		}
@@ -180,6 +181,12 @@ func (c *comparison) stepStarted(d *traceEvent) bool {
 // stripPayloads removes payload sizes and hashes from a line.
 func stripPayloads(what string) string {
 	return regexp.MustCompile(`,? \d+ B [0-9a-f]{8}\b`).ReplaceAllString(what, "")
+}
+
+// Handling describes the input that a line of a trace shows, as in "request 7 (send_message)".
+func Handling(line string) string {
+	input, _ := parseTraceLine(line)
+	return describeInput(stripPayloads(input.what))
 }
 
 // describeInput formats an input. Requests read as in checkers' messages: "request 7 (send_message)".

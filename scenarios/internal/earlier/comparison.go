@@ -147,7 +147,7 @@ func (c *comparison) reportDivergence(now, before string, at results.Seconds) {
 		remarks = append(remarks, "about operation "+about)
 		violation.Ops = []string{about} // a trace has only the first digits of an id
 	}
-	why := fmt.Sprintf("host %d: now %s; before %s", first.host, does(&is, nowOK), does(&was, beforeOK))
+	why := fmt.Sprintf("host %d: now %s; before %s", first.host, withoutUnset(does(&is, nowOK)), withoutUnset(does(&was, beforeOK)))
 	if len(remarks) > 0 {
 		why += " (" + strings.Join(remarks, ", ") + ")"
 	}
@@ -157,6 +157,13 @@ func (c *comparison) reportDivergence(now, before string, at results.Seconds) {
 		Checker: Behaviour, Outcome: results.Fail, Checked: c.events, At: at, Event: event, Why: why,
 		Violations: []results.Violation{violation},
 	}
+}
+
+// unsetField matches the fields that a note does not use.
+var unsetField = regexp.MustCompile(` (peer|op|n) 0+\b`)
+
+func withoutUnset(event string) string {
+	return strings.TrimSpace(unsetField.ReplaceAllString(event, ""))
 }
 
 // eventType reduces an event of a trace to the words that stay the same while a run is shrunk, as in

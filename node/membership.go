@@ -43,7 +43,7 @@ func (n *Node) newOverlay(in *step.Boot, spaces []op.SpaceID, contacts []overlay
 	cfg := overlay.Config{
 		Versions: n.cfg.Kernel, Spaces: spaces, Contacts: contacts, Dials: dialsPerSpace, Least: n.cfg.Receipts, Degree: n.degree(),
 		Membership: n.membership(), Static: n.cfg.StaticPeers, Random: n.random, Changed: n.onNeighbourChanged, Closed: n.onLinkClosed,
-		Leaf: n.leafMode(), Bridged: n.onBridged,
+		Leaf: n.leafMode(), Bridged: n.onBridged, HasBeacons: n.hasBeacons,
 	}
 	if cycle := cfg.Membership.Cycle; cycle > 0 {
 		n.scheduler.Every(maintainMembership, cycle/overlay.Ticks, n.out)

@@ -95,6 +95,12 @@ func (n *Node) probeBeacons() {
 	}
 }
 
+// hasBeacons reports whether a space is placed on beacons. A move changes which those are, but not whether there are any.
+func (n *Node) hasBeacons(space op.SpaceID) bool {
+	_, isPlaced := n.cfg.Replication.Placements[space]
+	return isPlaced
+}
+
 // connectBeacons is the periodic work of replication: it maintains links to beacons and updates priority subgraphs.
 func (n *Node) connectBeacons() {
 	n.quorums.Pin(n.now.Mono, n.out)

@@ -59,8 +59,7 @@ func (n *Node) followUpgrade(log *journal.Log, upgrade *journal.Entry) {
 // beacons, the links to those do that.
 func (n *Node) requireUpgradedPeers() {
 	for _, log := range n.journal.Logs() {
-		_, hasBeacons := n.cfg.Replication.Placements[log.ID]
-		if !hasBeacons && log.Charter().Version >= op.CharterV3 {
+		if !n.hasBeacons(log.ID) && log.Charter().Version >= op.CharterV3 {
 			n.overlay.Require(log.ID, feature.Upgrades.Release())
 		}
 	}

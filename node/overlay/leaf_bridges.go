@@ -15,16 +15,25 @@ import (
 type bridgeTurns struct {
 	tried      []step.Addr // in this round
 	replacedAt time.Duration
+	inquiry    inquiry
 }
 
 // wantedBridges returns how many bridges a leaf keeps: one more than a write needs, since one may be full or Byzantine. Beacons
 // give the receipts where there are any, so there it keeps only one.
 func (v *view) wantedBridges() int {
-	if slices.ContainsFunc(v.links, func(l *Link) bool { return l.Open(v.space) && slices.Contains(v.pinned, l.Peer) }) {
+	if slices.ContainsFunc(v.links, func(l *Link) bool { return l.Open(v.space) && v.isPinnedBeacon(l.Peer) }) {
 		return 1
 	}
 	return v.cfg.Least + 1
 }
+
+// isPinnedBeacon reports whether a peer is pinned, and the space has beacons. In a space without any, the beacon of another space is a
+// replica like the others, whose receipt a leaf gets only over a bridge.
+func (v *view) isPinnedBeacon(p step.Addr) bool {
+	return slices.Contains(v.pinned, p) && v.hasBeacons()
+}
+
+func (v *view) hasBeacons() bool { return v.cfg.HasBeacons != nil && v.cfg.HasBeacons(v.space) }
 
 // adoptBridges chooses a new leaf's bridges among its open links, so that it need not dial through its queue.
 func (v *view) adoptBridges() {
@@ -53,7 +62,7 @@ func (v *view) adoptBridges() {
 // mayBridgeTo reports whether a peer could be a further bridge.
 func (v *view) mayBridgeTo(p step.Addr) bool {
 	leadsThere := func(l *Link) bool { return l.Peer == p }
-	isTaken := slices.ContainsFunc(v.bridges, leadsThere) || slices.ContainsFunc(v.visits, leadsThere) || slices.Contains(v.pinned, p)
+	isTaken := slices.ContainsFunc(v.bridges, leadsThere) || slices.ContainsFunc(v.visits, leadsThere) || v.isPinnedBeacon(p)
 	return p != v.cfg.Self && !isTaken && !v.avoids(p)
 }
 
@@ -69,6 +78,7 @@ func (v *view) renewBridges(out *step.Effects) {
 			v.visit(p, out)
 		}
 	}
+	v.inquireIfShort(out)
 }
 
 // nextBridge returns the next peer to try as a bridge, or 0. A round tries every contact, and then as many other peers, in case
@@ -77,6 +87,7 @@ func (v *view) nextBridge() step.Addr {
 	isUntried := func(p step.Addr) bool { return v.mayBridgeTo(p) && !slices.Contains(v.tried, p) }
 	if len(v.tried) >= 2*max(len(v.contacts), v.cfg.Dials) || !slices.ContainsFunc(slices.Concat(v.contacts, v.passive), isUntried) {
 		v.tried = v.tried[:0]
+		v.inquiry.isDue = true
 	}
 	var next step.Addr
 	if i := slices.IndexFunc(v.contacts, isUntried); i >= 0 {

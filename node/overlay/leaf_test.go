@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
@@ -214,10 +215,39 @@ func TestBridgesRotate(t *testing.T) {
 
 func TestLeafWithABeaconKeepsOneBridge(t *testing.T) {
 	r := newProbedRig(AlwaysLeaf, 1, 2, 3)
+	r.cfg.HasBeacons = func(op.SpaceID) bool { return true }
 	r.Pin(9)
 	r.run(10 * time.Second)
 	if got := r.bridges(); len(got) != 1 || r.LinkTo(9) == nil {
 		t.Errorf("the bridges are %v, and the link to the beacon is %v", got, r.LinkTo(9))
+	}
+}
+
+func TestBeaconOfAnotherSpaceReplacesNoBridge(t *testing.T) {
+	r := newProbedRig(AlwaysLeaf, 1, 2, 3)
+	r.Pin(3)
+	r.run(10 * time.Second)
+	if got := r.bridges(); !slices.Equal(got, []step.Addr{1, 2, 3}) {
+		t.Errorf("the bridges are %v, want all three contacts", got)
+	}
+}
+
+// TestLeafWithOneContactAsksForPeers also checks that it takes no answer from another peer, and no second one.
+func TestLeafWithOneContactAsksForPeers(t *testing.T) {
+	r := &probedRig{rig: newMember(1, 8, 1), delay: everyPeer(prompt)}
+	r.cfg.Leaf, r.cfg.Dials, r.out.NextConn = AlwaysLeaf, 2, 100
+	r.run(20 * time.Second)
+	answer := func(l *Link, peers ...step.Addr) {
+		r.Take(l, &wire.Shuffle{Space: theSpace, Reply: true, Peers: peers}, &r.out)
+	}
+	stranger := r.accept(20, 20, false)
+	answer(stranger, 21, 22)
+	r.closeLink(stranger, false, &r.out)
+	answer(r.LinkTo(1), 2, 3)
+	answer(r.LinkTo(1), 4, 5)
+	r.run(10 * time.Second)
+	if got := slices.Sorted(slices.Values(r.bridges())); !slices.Equal(got, []step.Addr{1, 2, 3}) {
+		t.Errorf("the bridges are %v, want the contact and the two peers of its first answer", got)
 	}
 }
 

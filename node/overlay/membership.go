@@ -119,6 +119,8 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 			o.onHeartbeat(l, f, out)
 		} else if v := o.viewForWalk(l, f.Space); v != nil {
 			v.onShuffle(l, f, out)
+		} else if v := o.sharedView(l, f.Space); v != nil {
+			v.onInquiry(l, f, out)
 		}
 	default:
 		return false

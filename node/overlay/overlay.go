@@ -45,6 +45,7 @@ type Config struct {
 	Random     *rand.Rand
 	Changed    func(l *Link, s op.SpaceID, up bool) // a neighbour was added or removed; may send, but not dial
 	Bridged    func(l *Link, s op.SpaceID)          // a leaf has a new bridge; may send, but not dial; may be nil
+	HasBeacons func(op.SpaceID) bool                // may be nil if no space has any
 	Closed     func(*step.ConnDown)                 // this end closed a link; must not dial
 }
 

@@ -27,8 +27,9 @@ type Availability struct {
 	attempts []*attempt
 	awaited  map[model.RequestID]*attempt
 	writes   []*model.Operation
-	owed     int // attempts that had to be served
-	cutOff   int // attempts that could not reach a quorum
+	storedAt map[beaconOp]time.Duration // when a beacon first applied an operation; kept only in runs with cuts
+	owed     int                        // attempts that had to be served
+	cutOff   int                        // attempts that could not reach a quorum
 	remote   remoteSpaces
 }
 
@@ -54,6 +55,7 @@ type remoteAnswer struct {
 func NewAvailability(b *model.History) *Availability {
 	a := &Availability{
 		Builder: report.Builder{CheckerName: "availability"}, History: b, awaited: map[model.RequestID]*attempt{},
+		storedAt: map[beaconOp]time.Duration{},
 		remote: remoteSpaces{
 			sources: map[decode.Key][]sim.HostID{}, spread: map[decode.Key]opSpread{}, booted: map[decode.Key][]time.Duration{},
 		},
@@ -76,6 +78,7 @@ func (a *Availability) Observe(e *sim.Event) {
 		if a.History.Truth.Node.Shelf > 0 {
 			a.trackHolders(e)
 		}
+		a.trackStored(e)
 	case sim.OnReply:
 		a.onReply(e, e.Effect.(*step.Reply))
 	}
@@ -283,7 +286,7 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 	switch {
 	case lacksQuorum(0):
 		excuse = a.props.excuses.noQuorum
-	case x.served != until && lacksQuorum(a.queueing(x.At, due)):
+	case x.served != until && lacksQuorum(a.queueing(x, needs, due)):
 		excuse = a.props.excuses.congested
 	case x.served != until && slices.ContainsFunc(needs, a.History.RecoveryIsBlocked):
 		excuse = a.props.excuses.recoveryBlocked

@@ -13,6 +13,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/latencyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
 	"github.com/lifegraph-os/lgos-sim/internal/run/sigcache"
+	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/gossip"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -77,6 +78,7 @@ type builder struct {
 	webRTC    *sim.WebRTC // nil without signaling
 	signaling overlay.Signaling
 	addresses []ed25519.PrivateKey // by host: the key to which its address is bound
+	contacts  [][]node.Space       // by host: its invitations
 	exposed   int                  // honest hosts that Byzantine ones can surround in some space, for lack of an honest anchor
 
 	waivedRules []results.WaivedRule // those of the build

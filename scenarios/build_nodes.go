@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"bytes"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -37,6 +38,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		heartbeat = b.scenario.Node.Broadcast.Heartbeat
 	}
 	page := spec.Page(b.scenario.Node) // also for a compiled build with another default
+	b.contacts = make([][]node.Space, len(b.layout.hosts))
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]
 		cfg := node.Config{
@@ -85,6 +87,7 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 			}
 			cfg.Spaces = append(cfg.Spaces, held)
 		}
+		b.contacts[i] = cfg.Spaces
 		switch {
 		case b.hasPrivateStores():
 			cfg.Store = nil
@@ -115,6 +118,20 @@ func (b *builder) newProcesses(seed sim.Seed) (seats []sim.Seat) {
 		seats = append(seats, seat)
 	}
 	return seats
+}
+
+// contactsOf returns the peers that a host's invitations to a space name.
+func (b *builder) contactsOf(id [32]byte, h sim.HostID) (peers []sim.HostID) {
+	k := slices.IndexFunc(b.layout.spaces, func(sp space) bool { return sp.id == id })
+	for _, invitation := range b.contacts[h-1] {
+		if !bytes.Equal(invitation.Genesis, b.layout.spaces[k].genesis) {
+			continue
+		}
+		for _, contact := range invitation.Contacts {
+			peers = append(peers, sim.HostOf(contact))
+		}
+	}
+	return peers
 }
 
 // contactPools returns for each space the hosts that invitations may name: those of the group, or all hosts of the space

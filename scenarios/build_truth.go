@@ -17,6 +17,9 @@ import (
 func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.Truth {
 	t := &checkers.Truth{Wall0: wall0, Unvetted: b.scenario.Node.Unvetted, Exposed: b.exposed, Receipts: b.scenario.Node.Quorum(), MinDurable: b.scenario.LeastDurable()}
 	t.Signatures = b.signatures
+	if b.contacts != nil {
+		t.Contacts = b.contactsOf
+	}
 	t.MinDurableWhy, t.RollbackWindow = b.scenario.DurableWhy, b.rollbackWindow()
 	for i := range b.layout.hosts {
 		m := &b.layout.hosts[i]

@@ -51,6 +51,7 @@ type Checker struct {
 	catchUps    catchUpTracker
 	conns       connTracker
 	stragglers  stragglerTracker
+	leaves      map[sim.HostID]leafWaits // the hosts that are leaves now
 	slowLinks   slowLinkTracker
 	linkUse     map[sim.HostID]*linkUse // of the hosts with a slow link
 	recovery    *recovery               // nil until its first use
@@ -98,6 +99,7 @@ func New(history *model.History) *Checker {
 		catchUps:     newCatchUpTracker(),
 		conns:        connTracker{hosts: make([]connSet, slots)},
 		stragglers:   stragglerTracker{known: map[hostSpace][]knownPeer{}},
+		leaves:       map[sim.HostID]leafWaits{},
 		linkUse:      slowLinkUse(history.Truth.Truth),
 		costs:        make([]catchUpCost, slots),
 		obligations:  make([]stepObligations, slots),
@@ -199,6 +201,7 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 		d.onSaved(e, n)
 	case step.NoteApplied:
 		d.onApplied(e, n)
+		d.countLeafDelivery(e.Host, n)
 		d.drainBacklog(e, n)
 	case step.NoteDurable:
 		d.onDurable(e, n)
@@ -218,6 +221,8 @@ func (d *Checker) onNote(e *sim.Event, n *step.Note) {
 	case step.NoteNeighbour:
 		d.onViewChange(e, n)
 		d.trackNeighbour(e, n)
+	case step.NoteLeaf:
+		d.trackLeaf(e.Host, n.N == 1)
 	case step.NoteVersion:
 		d.onHandshake(e, n)
 		d.onConnEvent(e)

@@ -6,7 +6,7 @@ import "github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 type properties struct {
 	eventualDelivery, timelyDelivery, requestsAnswered, localReplies *report.Property
 	noStragglers, spaceIsolation, readableOperations, catchUpCost    *report.Property
-	backlogDrains, boundedRepeats                                    *report.Property
+	backlogDrains, boundedRepeats, leafCatchesUp                     *report.Property
 	connectionLimit, connectionsPerPeer, handshakeTimeout            *report.Property
 
 	summaryResponse, wantResponse, reliableResponses               *report.Property
@@ -34,6 +34,9 @@ func declareProperties(t *report.Table) properties {
 		noStragglers: t.Liveness("no-stragglers",
 			"A node does not lack for minutes an operation that a reachable current or recent neighbour has, "+
 				"whatever faults other hosts have.", x.needsSignaling, x.otherNeighbours),
+		leafCatchesUp: t.Liveness("leaf-catches-up",
+			"A leaf gets an operation that a reachable contact of its invitation has within a minute for each peer that it may try first, "+
+				"even if its bridges lack it.", x.needsSignaling),
 		requestsAnswered: t.Liveness("requests-answered",
 			"A node that stays up answers every local request."),
 		localReplies: t.Liveness("local-replies",

@@ -108,6 +108,7 @@ func trimFormer(peers []knownPeer) []knownPeer {
 // trackLifecycle records a boot or a crash. A host keeps what it knew of its peers, unless its disk did not.
 func (d *Checker) trackLifecycle(e *sim.Event) {
 	h, at := e.Host, e.Key.At
+	d.trackLeaf(h, false)
 	diskLost := false
 	if e.Kind == sim.OnBoot {
 		d.stragglers.up.Add(int(h))
@@ -183,9 +184,11 @@ func (d *Checker) scanStragglers(at time.Duration) {
 			case !d.replicas[i].Has(h) || !d.stragglers.up.Has(h):
 			case current.Has(h):
 				d.props.noStragglers.Check()
+				d.checkLeaf(hostSpace{sim.HostID(h), s.ID}, nil, at)
 			default:
 				missing := slices.DeleteFunc(slices.Clone(old[i]), func(t *trackedOp) bool { return t.holders.Has(h) })
 				d.checkStraggler(hostSpace{sim.HostID(h), s.ID}, missing, at)
+				d.checkLeaf(hostSpace{sim.HostID(h), s.ID}, missing, at)
 			}
 		}
 	}

@@ -50,6 +50,9 @@ type Truth struct {
 	// Links returns the peers to which a fixed topology links a host in a space. It is nil if nodes find their own peers.
 	Links func(space [32]byte, h sim.HostID) []sim.HostID
 
+	// Contacts returns the peers that a host's invitations to a space name. Some may be no hosts of the run. It may be nil.
+	Contacts func(space [32]byte, h sim.HostID) []sim.HostID
+
 	Receipts      int     // an operation is durable with receipts from this many other hosts
 	MinDurable    float64 // the fraction of requests that must become durable; 0 requires none
 	MinDurableWhy string  // why the scenario lowered MinDurable, or ""

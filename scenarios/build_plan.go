@@ -89,6 +89,10 @@ func (b *builder) scripts(seed sim.Seed) ([]sim.Script, error) {
 			env.Groups[g.Name] = nil // a workload may still name it
 		}
 	}
+	env.Spaces = map[string][32]byte{}
+	for _, space := range b.layout.spaces {
+		env.Spaces[space.name] = space.id
+	}
 	env.Kernels = b.kernels
 	env.EarlyFault = spec.HasEarlyFault(s)
 	env.Checkpoints = b.mayHaveCheckpoints()

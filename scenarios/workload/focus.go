@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strconv"
@@ -22,12 +23,13 @@ import (
 // each run prefer other kinds of requests. Every user opens the subjects' views midway, and again 12 s after the duration.
 type Focus struct {
 	Groups     []string      `yaml:"groups"`             // groups whose hosts have a client, if their node release has the subjects
-	Subjects   []string      `yaml:"subjects"`           // any of register, values, counter, set, map, list, tree, text, relations, messages, rights, rooms, chat, hub, goals, learn, editor, coediting, subscription, invitations, links, trash, calls, files, ingestion, storage, finality, compute and tasks; a repeated one gets more moves
+	Subjects   []string      `yaml:"subjects"`           // any of register, values, counter, set, map, list, tree, text, relations, messages, rights, rooms, chat, hub, goals, learn, editor, coediting, subscription, invitations, links, trash, calls, files, ingestion, storage, finality, quorum, compute and tasks; a repeated one gets more moves
 	Operations int           `yaml:"operations"`         // total number of moves outside the phases, each of which makes a few requests
 	Until      time.Duration `yaml:"until,omitempty"`    // when those moves end; 0 means the duration
 	Phases     []Phase       `yaml:"phases,omitempty"`   // periods in which certain users make further moves
 	Canaries   bool          `yaml:"canaries,omitempty"` // texts have markers that must not appear in plaintext outside a sealed space's members
 	Final      float64       `yaml:"final,omitempty"`    // fraction of the writes of prose that ask for the reply final, if the space has checkpoints
+	Space      string        `yaml:"space,omitempty"`    // name of the space in which the users work; empty means the first of each host
 
 	Zeros explicit.Zeros `yaml:"-"` // the keys that the user set to 0
 }
@@ -151,10 +153,11 @@ func (f *Focus) Scripts(env *Env, r *rand.Rand) (scripts []sim.Script, err error
 				list.addWords(flag.name, "yes")
 			}
 		}
-		list = append(list, env.finalArgs(s.Spaces[0], f.Final)...)
+		space := cmp.Or(env.Spaces[f.Space], s.Spaces[0])
+		list = append(list, env.finalArgs(space, f.Final)...)
 		midway := env.Duration*2/5 + time.Duration(r.Int64N(int64(env.Duration/5)+1))
 		list = append(list, sim.Arg{Name: "views", Value: writeTimes([]time.Duration{midway})}, sim.Arg{Name: "times", Value: writeTimes(times[i])})
-		scripts = append(scripts, script(s, f.Kind(), s.Spaces[0], list...))
+		scripts = append(scripts, script(s, f.Kind(), space, list...))
 	}
 	return scripts, nil
 }
@@ -164,6 +167,16 @@ func (f *Focus) users(env *Env) ([]Seat, error) {
 	seats, err := env.group("groups", f.Groups...)
 	if err != nil {
 		return nil, err
+	}
+	if f.Space != "" {
+		space, exists := env.Spaces[f.Space]
+		if !exists {
+			return nil, errors.New("space: " + suggest.Unknown("space", f.Space, slices.Sorted(maps.Keys(env.Spaces))))
+		}
+		seats = slices.DeleteFunc(seats, func(s Seat) bool { return !slices.Contains(s.Spaces, space) })
+		if len(seats) == 0 {
+			return nil, fmt.Errorf("groups: no host in %q replicates the space %q", f.Groups, f.Space)
+		}
 	}
 	feature, release := f.needs()
 	seats = slices.DeleteFunc(seats, func(s Seat) bool { return s.Kernel != 0 && s.Kernel < release })

@@ -74,7 +74,8 @@ type Env struct {
 	// reach the others. A client that finds none then creates its own.
 	EarlyFault bool
 
-	Checkpoints map[[32]byte]bool // the spaces in which writes can become final
+	Spaces      map[string][32]byte // by name
+	Checkpoints map[[32]byte]bool   // the spaces in which writes can become final
 
 	taskInputs map[[32]byte]bool // hashes of the jobs of all tasks workloads so far
 	historyOps int               // of all history workloads so far

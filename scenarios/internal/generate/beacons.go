@@ -12,6 +12,9 @@ import (
 // failingBeacon is the group of the beacon that a spare must replace.
 const failingBeacon = "failing"
 
+// threeBeacons marks a run whose space has a quorum that can do without any one beacon.
+const threeBeacons needs.Feature = "three beacons"
+
 // beaconGroups returns the groups on which the main space is placed.
 func (x *draft) beaconGroups() []string {
 	switch {
@@ -32,6 +35,9 @@ func (x *draft) supplyBeacons(s *spec.Scenario) {
 		g.Count = needs.Pick(x, "beacons", 1, 1, 2, 3, 3, 3, 5)
 		if x.compact {
 			g.Count = needs.Pick(x, "few beacons", 1, 1, 3)
+		}
+		if x.Has(threeBeacons) {
+			g.Count = 3
 		}
 		if x.OneIn("all must acknowledge", 6) && !x.Has(needs.LostDisk) {
 			p.Acks = g.Count

@@ -14,6 +14,9 @@ import (
 // hasOldHosts reports whether some host may run an old release, so that the spaces get an old charter.
 func (x *draft) hasOldHosts() bool { return x.Has(needs.OldRelease) || x.Has(needs.Rollout) }
 
+// hasOldCharter reports whether the spaces lack the rules of version 3 throughout the run.
+func (x *draft) hasOldCharter() bool { return x.hasOldHosts() || x.Has(oldCharter) }
+
 // addCheckpoints gives more runs beacons, so that over a third of all runs have checkpoints. Those are compact, so that
 // most runs stay small. Runs whose settings or kinds ask for beacons have any size.
 func (x *draft) addCheckpoints() {
@@ -36,7 +39,7 @@ func (x *draft) optionalHosts(what string, least, most int) int {
 
 // supplyRetention shortens the retention, so that a run with an idle gap outlasts it.
 func (x *draft) supplyRetention(s *spec.Scenario) {
-	if x.hasOldHosts() {
+	if x.hasOldCharter() {
 		return
 	}
 	retention := needs.Pick(x, "retention", time.Minute, 2*time.Minute, 10*time.Minute)

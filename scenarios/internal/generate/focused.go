@@ -27,6 +27,8 @@ type focusedDraft struct {
 	focus      *workload.Focus
 	hostCounts []int                  // from which the run chooses its size, unless its kinds need more
 	adminOneIn int                    // of the further people
+	charter    uint8                  // the version of the spaces' rules, or 0 for the newest that all hosts know
+	wipesDisk  bool                   // a pattern may wipe a disk, since no kind does
 	finish     []func(*spec.Scenario) // what the theme does once the hosts are known
 }
 
@@ -34,7 +36,7 @@ type focusedDraft struct {
 func Focused(d needs.Dice, version int, themeName string) (s spec.Scenario, patterns []string) {
 	const maxDraws = 1000 // the rarest choice of a strategy fits about one draw in ten
 	t := themeNamed(themeName)
-	drawn := drawPatterns(d)
+	drawn := drawPatterns(d, version, t)
 	for _, p := range drawn {
 		patterns = append(patterns, p.name)
 	}
@@ -66,8 +68,10 @@ func (x *focusedDraft) draw(strategy string) (s spec.Scenario, fits bool) {
 		return s, false
 	}
 	x.addFocusedSettings()
+	x.preparePatterns()
 	x.addThemeKinds()
 	x.addRequiredWork()
+	x.sometimesUseOldCharter()
 	x.fitDuration()
 	x.outlastFaults()
 	x.shrinkWork()
@@ -79,16 +83,21 @@ func (x *focusedDraft) draw(strategy string) (s spec.Scenario, fits bool) {
 		return s, false
 	}
 	x.supplyFocus(&s)
+	x.supplyFurtherSpaces(&s)
 	x.supplyPatterns(&s)
 	x.supplySlowLinks(&s)
 	x.supplyOldPeople(&s)
 	x.supplyFocusedLimits(&s)
 	x.supplyRetention(&s)
+	x.supplyLeaves(&s)
 	for _, finish := range x.finish {
 		finish(&s)
 	}
 	x.supplyFinalReplies(&s)
 	x.supplyUpgrade(&s)
+	x.supplyOldCharter(&s)
+	x.supplyQuietTime(&s)
+	x.supplyRareSettings(&s)
 	RelaxDurability(&s)
 	return s, true
 }
@@ -128,6 +137,12 @@ func (x *focusedDraft) addFocusedSettings() {
 	x.sometimes(needs.Sealed, 5)
 	x.sometimes(needs.OldRelease, 6)
 	x.sometimes(needs.Beacons, 6)
+	if x.Version >= everySettingVersion {
+		x.sometimes(leaves, 5)
+		if !slices.Contains(x.Work, "quorum") { // its clients read any space, also one without beacons
+			x.sometimes(needs.TwoSpaces, 8)
+		}
+	}
 	x.old.build = "" // compiled code costs ten times as much
 	x.focus.Canaries = x.Has(needs.Sealed)
 }

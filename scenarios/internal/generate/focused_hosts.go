@@ -115,7 +115,7 @@ func (x *focusedDraft) addPeople(s *spec.Scenario, n int) {
 func (x *focusedDraft) sometimesLinkDevice(s *spec.Scenario) {
 	const device = needs.People + "-2"
 	hasDevice := slices.ContainsFunc(s.Groups, func(g spec.Group) bool { return g.Name == device })
-	canLink := hasDevice && len(x.work) == 0 && !x.hasOldHosts() && groupNamed(s, needs.People).Role == "member"
+	canLink := hasDevice && len(x.work) == 0 && !x.hasOldCharter() && groupNamed(s, needs.People).Role == "member"
 	if !canLink || !x.OneIn("linked device", 4) {
 		return
 	}

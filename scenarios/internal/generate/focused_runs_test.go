@@ -144,6 +144,20 @@ func patternChecks() map[string]func(*witness) bool {
 				return own.at < restart && late.at < restart && late.applied[own.host] > restart
 			})
 		},
+		"a disk is lost within a write's round": func(w *witness) bool {
+			isBetweenCopies := func(at time.Duration, r *request) bool {
+				return r.at < at && slices.ContainsFunc(slices.Collect(maps.Values(r.applied)), func(applied time.Duration) bool { return applied > at })
+			}
+			for host, restart := range w.restarts {
+				hadCopy := func(r *request) bool {
+					return r.host != host && r.isKnownAt(host, restart) && (len(r.applied) == 2 || isBetweenCopies(restart, r))
+				}
+				if slices.ContainsFunc(w.writes, hadCopy) {
+					return true
+				}
+			}
+			return false
+		},
 		"nobody writes afterwards": func(w *witness) bool {
 			const toLook = time.Second // a move reads first
 			phases := focusOf(&w.scenario).Phases

@@ -45,7 +45,7 @@ func (x *draft) splitOffBeacon(s *spec.Scenario, name string) string {
 	others := groupNamed(s, needs.BeaconGroup)
 	others.Count--
 	addHostLike(s, *others, name)
-	on := slices.Insert([]string{needs.BeaconGroup}, x.Int("position", 0, 1), name)
+	on := slices.Insert(slices.Clone(s.Placements[0].On), x.Int("position", 0, 1), name)
 	s.Placements[0].On = on
 	for i := range s.Charters {
 		if len(s.Charters[i].Timekeepers) > 0 {

@@ -13,8 +13,10 @@ import (
 
 // pattern is an order of faults and moves that independent choices would seldom produce.
 type pattern struct {
-	name  string
-	apply func(*stage)
+	name    string
+	apply   func(*stage)
+	since   int                 // the first version of the generator that has it, if that is later than FocusedVersion
+	prepare func(*focusedDraft) // requires what it needs, before the hosts are known; may be nil
 }
 
 // silence is the pattern after whose partner nobody writes, since a later write could hide an error.
@@ -22,12 +24,13 @@ const silence = "nobody writes afterwards"
 
 func patterns() []pattern {
 	return []pattern{
-		{"both sides of a cut act", (*stage).cuts},
-		{"two hosts that are cut apart act", (*stage).pairCut},
-		{"two users make the same request", (*stage).sameRequests},
-		{"rights end concurrently with a write", (*stage).endOfRights},
-		{"a crash follows a cut", (*stage).crashAfterCut},
-		{"late restart", (*stage).lateRestart},
+		{name: "both sides of a cut act", apply: (*stage).cuts},
+		{name: "two hosts that are cut apart act", apply: (*stage).pairCut},
+		{name: "two users make the same request", apply: (*stage).sameRequests},
+		{name: "rights end concurrently with a write", apply: (*stage).endOfRights},
+		{name: "a crash follows a cut", apply: (*stage).crashAfterCut},
+		{name: "late restart", apply: (*stage).lateRestart},
+		{name: lostDiskInRound, apply: (*stage).loseDiskInRound, since: 7, prepare: (*focusedDraft).prepareLostDisk},
 	}
 }
 
@@ -39,9 +42,14 @@ func Patterns() (names []string) {
 	return append(names, silence)
 }
 
-func drawPatterns(d needs.Dice) []pattern {
-	all := patterns()
+// drawPatterns returns the patterns of a run. Half of a theme's runs begin with the one that it favours, if the version has that.
+func drawPatterns(d needs.Dice, version int, t *theme) []pattern {
+	all := slices.DeleteFunc(patterns(), func(p pattern) bool { return p.since > version })
 	i := d.Int("pattern", 0, len(all)-1)
+	favoured := slices.IndexFunc(all, func(p pattern) bool { return p.name == t.pattern })
+	if favoured >= 0 && d.Int("favoured pattern", 0, 1) == 1 {
+		i = favoured
+	}
 	first := all[i]
 	switch d.Int("second pattern", 1, 5) {
 	case 1:
@@ -56,6 +64,14 @@ func (x *focusedDraft) hasPattern(name string) bool {
 	return slices.ContainsFunc(x.patterns, func(p pattern) bool { return p.name == name })
 }
 
+func (x *focusedDraft) preparePatterns() {
+	for _, p := range x.patterns {
+		if p.prepare != nil {
+			p.prepare(x)
+		}
+	}
+}
+
 // stage writes one pattern into a scenario.
 type stage struct {
 	*focusedDraft
@@ -65,11 +81,15 @@ type stage struct {
 
 const earliestPattern = 2500 * time.Millisecond // the objects have reached all hosts
 
-func (x *focusedDraft) supplyPatterns(s *spec.Scenario) {
+func (x *focusedDraft) stageOf(s *spec.Scenario) *stage {
 	users := slices.DeleteFunc(x.groupsOf(needs.Writers), func(name string) bool { return groupNamed(s, name).Liar != nil })
+	return &stage{x, s, users}
+}
+
+func (x *focusedDraft) supplyPatterns(s *spec.Scenario) {
 	for _, p := range x.patterns {
 		if p.apply != nil {
-			p.apply(&stage{x, s, users})
+			p.apply(x.stageOf(s))
 		}
 	}
 	slices.SortStableFunc(s.Steps, func(a, b script.Step) int { return int((a.At - b.At).Milliseconds()) })
@@ -93,6 +113,13 @@ func (g *stage) cutLength() time.Duration {
 }
 
 func (g *stage) addFault(f fault.Spec) { g.s.Faults = append(g.s.Faults, spec.Fault{Spec: f}) }
+
+// separate cuts the links between two sets of groups, unless one is empty.
+func (g *stage) separate(one, other []string, when fault.When) {
+	if len(one) > 0 && len(other) > 0 {
+		g.addFault(&fault.PartialSpec{Who: fault.Who{Groups: one}, To: other, When: when})
+	}
+}
 
 // act has each user of some groups make a few moves within a period. Sometimes they come in a burst, so that a node gets a request
 // while it still saves the one before.
@@ -149,7 +176,7 @@ func (g *stage) pairCut() {
 	one := needs.Pick(g, "host", g.users...)
 	other := needs.Pick(g, "other host", without(g.users, one)...)
 	when := g.period(g.cutLength())
-	g.addFault(&fault.PartialSpec{Who: fault.Who{Groups: []string{one}}, To: []string{other}, When: when})
+	g.separate([]string{one}, []string{other}, when)
 	g.act([]string{one, other}, when)
 	g.act([]string{one, other}, g.instantIn(when))
 }
@@ -191,7 +218,7 @@ func (g *stage) endOfRights() {
 	g.act([]string{author}, when)
 
 	at := g.Time("end of the rights", when.Begin, when.End-time.Millisecond)
-	canDemote := !g.hasOldHosts() && !slices.Contains(g.Work, upgradeKind)
+	canDemote := !g.hasOldHosts() && !slices.Contains(g.Work, upgradeKind) && g.charter != 1
 	if canDemote && g.OneIn("demotion", 3) {
 		g.ownerAsks(at, "demote", map[string]any{"who": author, "role": "guest"})
 	} else {

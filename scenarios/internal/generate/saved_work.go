@@ -12,7 +12,7 @@ import (
 
 // supplyFinalReplies lets the writers of prose ask for the reply final, in runs with checkpoints.
 func (x *draft) supplyFinalReplies(s *spec.Scenario) {
-	if x.hasOldHosts() || len(s.Placements) == 0 {
+	if x.hasOldCharter() || len(s.Placements) == 0 {
 		return
 	}
 	for _, w := range s.Work {

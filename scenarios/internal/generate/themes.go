@@ -20,6 +20,7 @@ type theme struct {
 	strategies []string // some of its runs have one of these
 	work       []string // and one of these workloads
 	faults     []string // and up to two of these
+	pattern    string   // that half of its runs have
 	apps       []string // that the strategy rule-breaker may attack
 	messages   string   // that the strategy tamperer alters
 	requests   []string // that its workloads and steps make, beside those of its subjects
@@ -100,7 +101,7 @@ func themes() []theme {
 		// Storage.
 		{name: "disk", add: (*focusedDraft).disk, work: words("backups"), faults: words(diskFaults)},
 		{name: "beacons", add: (*focusedDraft).beacons, faults: words(diskFaults), strategies: words("amnesiac laggard tamperer"), messages: "receipts",
-			requests: words("place_space view_quorum view_across")},
+			pattern: lostDiskInRound, requests: words("place_space view_quorum view_across")},
 		{name: "checkpoints", add: (*focusedDraft).checkpoints, faults: words("power-loss torn-step restored-disk stalled-disk clock-jump"),
 			strategies: words("double-voter tamperer"), messages: "votes", requests: words("force_checkpoint")},
 
@@ -115,6 +116,8 @@ func themes() []theme {
 
 		freivalds,
 		operandsTheme(),
+		{name: "leaves", since: 7, add: (*focusedDraft).leaves, work: words("broadcasts"), faults: words("offline full-disk " + linkFaults + " " + tabFaults),
+			strategies: words("withholder sleeper")},
 	}
 }
 
@@ -368,6 +371,7 @@ func (x *focusedDraft) disk() {
 func (x *focusedDraft) beacons() {
 	x.Require(needs.Beacons)
 	onAnyValue(x)
+	x.sometimesReadFromQuorum()
 	switch use := needs.Pick(x, "use", "quorum", "quorum", "move", "across", "across", "spares", "backlog", ""); {
 	case x.strategy != nil:
 	case use == "":
@@ -379,6 +383,15 @@ func (x *focusedDraft) beacons() {
 	default:
 		x.RequireWork(use)
 	}
+}
+
+// sometimesReadFromQuorum has the users read what they work on from the beacons, which cannot read a sealed space.
+func (x *focusedDraft) sometimesReadFromQuorum() {
+	if x.Version < everySettingVersion || x.Has(needs.Sealed) || x.OneIn("only local reads", 4) {
+		return
+	}
+	x.Exclude(needs.Sealed)
+	x.workOn("quorum")
 }
 
 // checkpoints has users wait for their writes to be final, while rights change or an operator forces checkpoints.
@@ -415,7 +428,7 @@ func (x *focusedDraft) catchUp() {
 		if absences > 0 {
 			x.supplyAbsences(s, absences)
 		}
-		onlyPeers := x.strategy == nil && len(s.Placements) == 0 && len(s.Spaces) == 1 && !x.hasOldHosts()
+		onlyPeers := x.strategy == nil && len(s.Placements) == 0 && len(s.Spaces) == 1 && !x.hasOldHosts() && !x.Has(leaves)
 		if onlyPeers && s.Nodes > 2 && !x.OneIn("own peers", 3) {
 			s.Topology = needs.Pick(x, "topology", "line", "line", "ring", "star")
 			s.Node.Receipts, s.Node.Gone = 1, 0

@@ -68,7 +68,7 @@ func table() []row {
 		// Storage, beacons and checkpoints.
 		{"node/journal", "", "disk catch-up forks", ""},
 		{"node/internal/api/storageapi", "", "disk", ""},
-		{"node/replica", "receipt_* replica carried", "catch-up", ""},
+		{"node/replica", "receipt_* replica carried", "catch-up leaves", ""},
 		{"node/replica", "", "beacons", ""},
 		{"node/internal/api/remoteapi", "", "beacons", ""},
 		{"node/internal/voting", "", "checkpoints", ""},
@@ -79,6 +79,7 @@ func table() []row {
 		{"node/launcher", "", "rollout", ""},
 
 		// The network.
+		{"node/overlay", "leaf*", "leaves", ""},
 		{"node/overlay", "", "connections", ""},
 		{"node/internal/peerstore", "", "connections", ""},
 		{"node/gossip", "", "catch-up", ""},

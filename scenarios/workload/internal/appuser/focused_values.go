@@ -90,6 +90,18 @@ func valueActivity(write func(f *Focused, s *Session, note []byte), view string)
 	}
 }
 
+// quorumActivity reads the notes on which the value types work from a quorum of beacons.
+func quorumActivity(f *Focused) activity {
+	read := func(s *Session) {
+		f.withNotes(s, f.holders(), func(notes [][]byte) {
+			for _, note := range notes {
+				s.Read("view_quorum", Fields{"element": note}, ignoreView)
+			}
+		})
+	}
+	return activity{move: read, views: read}
+}
+
 func (f *Focused) viewValues(s *Session, view string) {
 	if view == "query" {
 		for _, query := range []string{"note | sum " + counterProp, "note[" + registerProp + "]", "note[" + registerProp + `="a"]`} {

@@ -61,6 +61,7 @@ func Subjects() []Subject {
 		{"ingestion", wire.V4, "ingestion fetch_image view_document view_documents", 0, ingestionActivity},
 		{"storage", wire.V4, "storage", 0, storageActivity},
 		{"finality", wire.V6, "view_finality view_charter view_invalidated", 100, collisionsOnly},
+		{"quorum", wire.V3, "view_quorum", 0, quorumActivity},
 
 		{"compute", wire.V4, "compute", 10, computeActivity},
 		{"tasks", wire.V4, "tasks", 10, tasksActivity},

@@ -90,7 +90,7 @@ func (n *Node) followErasures() {
 		n.scheduleSweep(s)
 		if !s.asking && n.rights.Erasures(l).MayHaveWithheld() {
 			s.asking, s.known, s.inVain = true, uint32(l.Count()), 0
-			host{n}.After(timing.Retry, func() { n.askForWithheld(s) })
+			host{n}.After("request-payloads", timing.Retry, func() { n.askForWithheld(s) })
 		}
 	}
 }
@@ -164,7 +164,7 @@ func (n *Node) scrubDisk(in step.Input) {
 	}
 	if e.scrubAt > max(now, e.wakeAt) {
 		e.wakeAt = e.scrubAt
-		host{n}.After(e.scrubAt-now, func() {})
+		host{n}.After("scrub-disk", e.scrubAt-now, func() {})
 	}
 }
 
@@ -212,7 +212,7 @@ func (n *Node) sweepBy(s *erasingSpace, at time.Duration) {
 		return
 	}
 	s.sweepAt = at
-	host{n}.After(at-n.now.Mono, func() {
+	host{n}.After("sweep-erasures", at-n.now.Mono, func() {
 		if s.sweepAt == at {
 			s.sweepAt = 0
 			n.sweep(s)
@@ -269,7 +269,7 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 		return
 	}
 	if n.overlay.IsLeaf() && n.reconciler != nil && n.reconciler.IsFarBehind(l) { // the proofs are probably among what it lacks
-		host{n}.After(timing.LongestSilence, func() { n.askForWithheld(s) })
+		host{n}.After("request-payloads", timing.LongestSilence, func() { n.askForWithheld(s) })
 		return
 	}
 	old, _ := slices.BinarySearch(withheld, s.known)
@@ -294,7 +294,7 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 	if n.overlay.IsLeaf() { // the last answer may still be queued
 		pause = max(pause, timing.LongestSilence)
 	}
-	host{n}.After(pause, func() { n.askForWithheld(s) })
+	host{n}.After("request-payloads", pause, func() { n.askForWithheld(s) })
 }
 
 // isWithheld reports whether the node's copy of an operation lacks a payload that is not erased. It gives no receipt for that.

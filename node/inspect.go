@@ -71,6 +71,10 @@ func (n *Node) Inspect(query string) []byte {
 		return append(answer, 0)
 	case step.InspectQueues:
 		return n.inspectQueues(answer)
+	case step.InspectWaits:
+		return n.inspectWaits(answer, raw)
+	case step.InspectNextCall:
+		return n.inspectNextCall(answer)
 	}
 	var text []byte
 	if (name == step.InspectQuery || name == step.InspectView || name == step.InspectViewAs) && len(raw) > 32 {

@@ -7,19 +7,20 @@ import (
 
 // moduleTimer is a call that a module has scheduled. All of them share one timer of the node.
 type moduleTimer struct {
+	name string // for traces and explanations
 	at   time.Duration
 	wall time.Duration // if not 0, it is also due at this time of the wall clock
 	fire func()
 }
 
 // After implements module.Clock.
-func (h host) After(delay time.Duration, fire func()) {
-	h.n.addModuleTimer(moduleTimer{at: h.n.now.Mono + max(delay, 0), fire: fire})
+func (h host) After(name string, delay time.Duration, fire func()) {
+	h.n.addModuleTimer(moduleTimer{name: name, at: h.n.now.Mono + max(delay, 0), fire: fire})
 }
 
 // AfterWall implements module.Clock.
-func (h host) AfterWall(delay time.Duration, fire func()) {
-	h.n.addModuleTimer(moduleTimer{at: h.n.now.Mono + max(delay, 0), wall: h.n.now.Wall + delay, fire: fire})
+func (h host) AfterWall(name string, delay time.Duration, fire func()) {
+	h.n.addModuleTimer(moduleTimer{name: name, at: h.n.now.Mono + max(delay, 0), wall: h.n.now.Wall + delay, fire: fire})
 }
 
 // wallTolerance is how far the wall clock may gain on the monotonic one before timers follow it.
@@ -63,4 +64,12 @@ func (n *Node) runModuleTimers() {
 	for _, t := range fired {
 		t.fire()
 	}
+}
+
+// inspectNextCall appends the name of the call for which the timer is set.
+func (n *Node) inspectNextCall(answer []byte) []byte {
+	if len(n.moduleTimers) == 0 {
+		return answer
+	}
+	return append(answer, n.moduleTimers[0].name...)
 }

@@ -16,12 +16,12 @@ func TestModuleTimers(t *testing.T) {
 	g := newStage(t, "ann:owner")
 	g.modules = []module.Module{module.Stateless("alarms", module.Handlers[module.Clock]{"set_alarms": func(c module.Clock, _ module.Request) error {
 		note := func(name string) func() { return func() { fired = append(fired, fmt.Sprint(name, " ", c.Now())) } }
-		c.After(time.Second, note("lost"))
-		c.After(300*ms, note("third"))
-		c.After(100*ms, note("first"))
-		c.After(100*ms, note("second"))
-		c.After(100*ms, func() { c.After(100*ms, note("nested")) })
-		c.After(-ms, note("overdue"))
+		c.After("test", time.Second, note("lost"))
+		c.After("test", 300*ms, note("third"))
+		c.After("test", 100*ms, note("first"))
+		c.After("test", 100*ms, note("second"))
+		c.After("test", 100*ms, func() { c.After("test", 100*ms, note("nested")) })
+		c.After("test", -ms, note("overdue"))
 		return nil
 	}})}
 	ann := g.add("ann", 4)

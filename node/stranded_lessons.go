@@ -25,7 +25,7 @@ func (n *Node) restoreModulesSoon(s *erasingSpace) {
 		return
 	}
 	s.checksModules = true
-	host{n}.After(timing.Retry, func() {
+	host{n}.After("stranded-lessons", timing.Retry, func() {
 		s.checksModules = false
 		n.restoreModules(s)
 	})

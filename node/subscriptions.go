@@ -40,7 +40,7 @@ func (h host) RefreshWithin(delay time.Duration) {
 		return
 	}
 	n.refreshAt = at
-	h.AfterWall(delay, n.changed)
+	h.AfterWall("view-deadline", delay, n.changed)
 }
 
 func (n *Node) refreshViews() {

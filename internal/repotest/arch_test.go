@@ -70,7 +70,8 @@ func table() []row {
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
 		{"node/browser", "it drives a node that internal/live configures and records", []string{"node/step", "node/op", "node/browser", "internal/live/setup", "internal/live/recording"}},
 		{"node/internal/timing", "it is below every layer", nil},
-		{"node/internal/flow", "it is below every layer", []string{"node/step", "node/internal/timing"}},
+		{"node/internal/flow", "it is below every layer", []string{"node/step", "node/internal/timing", "node/internal/wait"}},
+		{"node/internal/wait", "it is below every layer", []string{"node/step"}},
 		{"node/internal/limits", "it is below every layer", []string{"node/internal/timing"}},
 		{"node/internal/codec", "it knows only ids and the heads of CBOR", []string{"node/op", "=node/crdt"}},
 		{"node/internal/feature", "it is below every layer", []string{"node/op"}},
@@ -85,7 +86,7 @@ func table() []row {
 			[]string{"node/step", "node/op", "node/journal", "node/graph", "node/app/chat", "node/internal/module", "node/internal/lens",
 				"node/internal/apps/kit", "node/internal/api/graphapi", "node/internal/mention", "node/internal/content", "node/internal/limits", "node/wire", "node/internal/feature"}},
 		{"node/internal/content", "it is below every application", []string{"node/step", "node/op", "node/journal", "node/graph", "node/rights",
-			"node/replica", "node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits", "node/internal/feature", "node/internal/flow"}},
+			"node/replica", "node/internal/module", "node/internal/codec", "node/internal/timing", "node/internal/limits", "node/internal/feature", "node/internal/flow", "node/internal/wait"}},
 		{"node/internal/finality", "it indexes a log, and is below every layer that reads one", []string{"node/op", "node/journal"}},
 		{"node/internal/stamps", "it orders a log for its graph, and knows no rights", []string{"node/op", "node/journal", "node/graph", "node/step", "node/internal/finality", "node/internal/feature"}},
 		{"node/internal/mention", "it is below Chat and Hub", []string{"node/op", "node/graph", "node/internal/codec"}},
@@ -128,7 +129,7 @@ func table() []row {
 		{"node", "it wires its layers and knows no harness", []string{"node"}},
 	}
 	for i, l := range layers {
-		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/internal/timing", "node/internal/limits", "node/internal/feature", "node/internal/flow", "node/" + l}}
+		r := row{"node/" + l, "a layer knows only those before it; it declares an interface for a later one", []string{"node/step", "node/wire", "node/op", "node/internal/timing", "node/internal/limits", "node/internal/feature", "node/internal/flow", "node/internal/wait", "node/" + l}}
 		for _, earlier := range layers[:i] {
 			r.may = append(r.may, "node/"+earlier)
 		}

@@ -63,6 +63,11 @@ const (
 	InspectBlamed = "blamed"
 	// InspectUser: the identity key of the signed-in user, 32 bytes, which are zero if nobody is signed in.
 	InspectUser = "user"
+	// InspectWaits QUERY (a WaitQuery in CBOR): what holds back that work as of the last step, as a CBOR array of Wait. It is
+	// empty if the node holds nothing back, or does not know of the work. Releases up to v0.7 do not answer.
+	InspectWaits = "waits"
+	// InspectNextCall: the name of the earliest call that a module has scheduled, in ASCII. These calls share one timer.
+	InspectNextCall = "next-call"
 )
 
 // Gauge receives one line of the InspectQueues result. A bound of 0 means unbounded.

@@ -171,7 +171,7 @@ func (s *Store) wakeIn(delay time.Duration) {
 		return
 	}
 	s.upkeepAt = at
-	s.Host.After(at-s.Host.Now(), func() {
+	s.Host.After("content-upkeep", at-s.Host.Now(), func() {
 		if s.upkeepAt == at {
 			s.upkeepAt = 0
 			s.upkeep()

@@ -229,7 +229,7 @@ func (s *Store) scheduleTick() {
 		return
 	}
 	s.ticking = true
-	s.Host.After(transferTick, func() {
+	s.Host.After("content-transfer", transferTick, func() {
 		s.ticking = false
 		s.flushOutbox()
 		s.retryEarly()

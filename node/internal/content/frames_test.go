@@ -19,7 +19,7 @@ type busyHost struct {
 
 func (h *busyHost) IsJammed() bool              { return false }
 func (h *busyHost) Now() time.Duration          { return time.Second }
-func (h *busyHost) After(time.Duration, func()) {}
+func (h *busyHost) After(string, time.Duration, func()) {}
 func (h *busyHost) Schema() uint64              { return Schema }
 
 func (h *busyHost) SendDirect(_ step.Addr, _ *journal.Log, _ string, _ step.Channel, body []byte) bool {

@@ -65,10 +65,11 @@ type Writer interface {
 type Clock interface {
 	// Now returns the monotonic time.
 	Now() time.Duration
-	// After calls fire in a later step, unless the node restarts first. It cannot be cancelled.
-	After(delay time.Duration, fire func())
+	// After calls fire in a later step, unless the node restarts first. It cannot be cancelled. Traces show
+	// the name, which is lower-case words joined by hyphens.
+	After(name string, delay time.Duration, fire func())
 	// AfterWall is After for a delay that may pass on either clock. Only the wall clock goes on while the machine sleeps.
-	AfterWall(delay time.Duration, fire func())
+	AfterWall(name string, delay time.Duration, fire func())
 }
 
 // Replier replies to requests.

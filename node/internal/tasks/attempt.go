@@ -213,6 +213,7 @@ func (ts *Tasks) detach(a *attempt, counts bool) {
 
 // reject fails an attempt whose worker has broken the protocol. That proves nothing to others, so it convicts nobody.
 func (ts *Tasks) reject(a *attempt) {
+	a.worker.refusal = ""
 	a.worker.retryAt = ts.now.Mono + timing.TaskSilent
 	ts.fail(a, true)
 }

@@ -22,6 +22,7 @@ func (t *task) hasValidInput() bool {
 
 // onDecline ends an attempt that its worker has declined.
 func (ts *Tasks) onDecline(a *attempt, reason string) {
+	a.worker.refusal = reason
 	t := a.task
 	costsRetry := reason == declineModel || a.question.Type != msgAssign
 	switch {

@@ -36,6 +36,7 @@ type worker struct {
 	terms   Terms
 	load    int           // unanswered attempts
 	retryAt time.Duration // it is not drawn before this time
+	refusal string        // why it has declined the attempt that set retryAt; "" if it has not
 	silent  bool          // its last attempt expired
 	absence *absence      // nil unless it has been out of reach, and shown no life since
 	passOf  op.Key        // the user who signed pass

@@ -116,7 +116,7 @@ func (x *space) sendWaiting() {
 	x.pausing = f != nil && f.user == x.host.Identity()
 	if x.pausing {
 		x.send(f)
-		x.host.After(pace, x.sendWaiting)
+		x.host.After("send-carets", pace, x.sendWaiting)
 	}
 }
 

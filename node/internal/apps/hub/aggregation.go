@@ -26,7 +26,7 @@ func startAggregation(v kit.Service) {
 	for _, log := range v.Logs() {
 		a := &aggregator{Service: v, log: log}
 		v.OnChange(func(*step.Effects) { a.schedule() })
-		v.After(0, a.schedule)
+		v.After("schedule-aggregation", 0, a.schedule)
 	}
 }
 
@@ -58,7 +58,7 @@ func (a *aggregator) schedule() {
 	}
 	if next.due = next.since + wait; a.waiting == nil || next.due < a.waiting.due {
 		a.waiting = &next
-		a.After(next.due-a.Now(), func() { a.finish(&next) })
+		a.After("finish-aggregation", next.due-a.Now(), func() { a.finish(&next) })
 	}
 }
 

@@ -118,7 +118,7 @@ func (m *media) outboxOf(d direction) *outbox {
 // repeatCaptions sends an outbox's first caption now and periodically, until it is empty.
 func (m *media) repeatCaptions(o *outbox) {
 	if m.sendFirstCaption(o) {
-		m.host.After(captionRetry, func() { m.repeatCaptions(o) })
+		m.host.After("repeat-captions", captionRetry, func() { m.repeatCaptions(o) })
 	}
 }
 

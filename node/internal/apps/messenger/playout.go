@@ -105,7 +105,7 @@ func (m *media) playFrames(c *session, s *playedStream, frames []voiceFrame) {
 	// An arrival can bring the deadline forward, and a timer cannot be cancelled. So none is longer than half a frame.
 	s.timerSet = true
 	p := c.player
-	m.host.After(min(s.buffer.due()-m.host.Now(), frameInterval/2), func() {
+	m.host.After("voice-playout", min(s.buffer.due()-m.host.Now(), frameInterval/2), func() {
 		s.timerSet = false
 		if m.refresh(c) && c.player == p {
 			m.playFrames(c, s, s.buffer.release(m.host.Now()))

@@ -61,7 +61,7 @@ func (m *media) keepRenewing(id callID) {
 	_, running := m.renewing[id]
 	m.renewing[id] = true
 	if !running {
-		m.host.AfterWall(renewalPeriod, func() { m.renew(id) })
+		m.host.AfterWall("renew-presence", renewalPeriod, func() { m.renew(id) })
 	}
 }
 
@@ -74,7 +74,7 @@ func (m *media) renew(id callID) {
 		return
 	}
 	m.renewing[id] = false
-	m.host.AfterWall(renewalPeriod, func() { m.renew(id) })
+	m.host.AfterWall("renew-presence", renewalPeriod, func() { m.renew(id) })
 	if takesPart {
 		d := kit.Read(m.host, id.log).NewDraft(kit.StayInCall)
 		d.Set(self.element, presentUntil, m.leaseEnd())

@@ -185,7 +185,7 @@ func (m *media) sendDueFrames(c *session) {
 	}
 	if len(c.queue) > 0 && !c.pacing {
 		c.pacing = true
-		m.host.After(c.nextAt-now, func() {
+		m.host.After("send-voice", c.nextAt-now, func() {
 			c.pacing = false
 			m.sendDueFrames(c)
 		})
@@ -197,7 +197,7 @@ func (m *media) sendSpacedFrames(c *session) {
 	c.pacing = m.refresh(c) && len(c.queue) > 0
 	if c.pacing {
 		m.sendFrame(c, m.micros())
-		m.host.After(frameInterval, func() { m.sendSpacedFrames(c) })
+		m.host.After("send-voice", frameInterval, func() { m.sendSpacedFrames(c) })
 	}
 }
 
@@ -283,7 +283,7 @@ func (m *media) hearFrame(c *session, from endpoint, f voiceFrame) {
 	}
 	c.unreported = append(c.unreported, kit.Object{"stream": from.element, "seq": f.seq, "sent": f.sent, "arrived": m.micros(), "audio": f.audio})
 	if len(c.unreported) == 1 {
-		m.host.After(reportInterval, func() {
+		m.host.After("call-report", reportInterval, func() {
 			if m.refresh(c) && len(c.unreported) > 0 {
 				m.report(c, "listening")
 			}

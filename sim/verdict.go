@@ -108,6 +108,14 @@ type Violation struct {
 	Deadline  time.Duration // Missing and Late: the instant by which Ops[0] was due
 	Within    time.Duration // Shortfall: how soon after its acceptance a request had to be durable; 0 is by the end
 	FaultFree bool          // Shortfall: only requests that no fault disturbed were counted
+
+	Facts []Fact // why what happened is wrong, where the run's events alone do not show that; a record does not keep them
+}
+
+// Fact is something on which a checker relied for a violation.
+type Fact struct {
+	Op   [32]byte // the operation that it is about; zero if there is none
+	Text string   // what the operation does, such as "removes 7a92b943fe9a from the room", or else a whole clause
 }
 
 // Symptom is the shape of a violation. It tells a tool where to look for the cause.

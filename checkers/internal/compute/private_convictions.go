@@ -203,6 +203,28 @@ func (v *privateTasks) hasByzantineValidator(s *model.Space) bool {
 	return r.badValidator
 }
 
+// withLastResult adds to a false conviction the task of the worker's last result before it. If no excuse applies in a run whose devices
+// round differently, it also adds that this rounding was no reason.
+func (v *privateTasks) withLastResult(where report.Violation, c *conviction, isUnexcused bool) report.Violation {
+	var last *attempt
+	for _, t := range v.order {
+		for _, a := range t.attempts {
+			isWorkers := t.host == c.host && a.peer != 0 && v.workerOf(a) == c.identity && len(a.results) > 0
+			if isWorkers && a.results[0].at <= c.at && (last == nil || a.results[0].at > last.results[0].at) {
+				last = a
+			}
+		}
+	}
+	switch {
+	case last == nil:
+		return where
+	case isUnexcused && len(v.roundings) > 1:
+		where = where.Fact(decode.Key{}, "host %d is honest, and the comparator of its last task, %s (%s), allows for how the devices round",
+			last.peer, last.task, last.job.name)
+	}
+	return where.Ops(last.task.id)
+}
+
 // checkConvictions checks all convictions and honest hosts' evidence at the end.
 func (v *privateTasks) checkConvictions(end sim.End) {
 	published := map[spaceIdentity]bool{}
@@ -227,7 +249,7 @@ func (v *privateTasks) checkConvictions(end sim.End) {
 		default:
 			worker := v.hostOf(c.identity)
 			excuse := cmp.Or(v.excuse.byzantineValidator.If(v.hasByzantineValidator(s)), v.excuse.rounding.If(v.mayBeConvictedForRounding(c)))
-			p.FailUnless(excuse, report.At(c.at, c.host, worker).Event(c.event).Space(c.space),
+			p.FailUnless(excuse, v.withLastResult(report.At(c.at, c.host, worker), c, excuse == nil).Event(c.event).Space(c.space),
 				"host %d convicted honest identity %s of host %d", c.host, decode.ShortID(c.identity), worker)
 		}
 		switch p := v.p.evidencePublished; {

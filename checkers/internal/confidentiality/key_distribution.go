@@ -66,7 +66,7 @@ func (c *Checker) checkShare(o *model.Operation) {
 
 // onShareTo returns the violation by a share for an outsider. It names the outsider's grant, if the host was still saving one.
 func (c *Checker) onShareTo(share *model.Operation, outsider decode.Key) report.Violation {
-	v := report.At(share.At, share.Host)
+	v := withRevocation(report.At(share.At, share.Host), share, outsider)
 	if grant := pendingGrantTo(share, outsider); grant != nil {
 		return v.Ops(share.ID, grant.ID).Known(c.pendingGrantDefect(share, outsider))
 	}
@@ -123,7 +123,7 @@ func (c *Checker) checkSealed(o *model.Operation) {
 				continue
 			}
 			if missedRemoval(share, o, past, holder) || past.Has(share.Index) || s.RightsOps[0].Secrecy == model.JoinedHistory && !c.lasting(o) {
-				c.props.keyRotation.Fail(report.At(o.At, o.Host).Ops(o.ID, share.ID).Known(c.pendingGrantDefect(share, holder)),
+				c.props.keyRotation.Fail(withRevocation(report.At(o.At, o.Host), o, holder).Ops(o.ID, share.ID).Known(c.pendingGrantDefect(share, holder)),
 					"host %d sealed operation %s (%s) under epoch %s, whose key %s holds through operation %s without a role",
 					o.Host, o, o.Kind, decode.ShortID(epoch.Name), decode.ShortID(holder), share)
 			}

@@ -133,6 +133,9 @@ func TestViolations(t *testing.T) {
 			if hosts := append(v.Violations[0].Hosts, 0); hosts[0] != c.host {
 				t.Errorf("got hosts %v, want %d first", v.Violations[0].Hosts, c.host)
 			}
+			if facts := v.Violations[0].Facts; (len(facts) == 1) != (c.property == "key-rotation") {
+				t.Errorf("got the facts %v, want the revocation if there is one", facts)
+			}
 		})
 	}
 }

@@ -128,7 +128,7 @@ func (c *Checker) checkRoomKey(s *spaceAtEnd, w *roomWrite) {
 		}
 		for _, holder := range holders {
 			if share.Stored() && c.isOutsider(s, w, holder) {
-				p.Fail(apps.OnRequest(w.At, w.Request).Ops(w.signed.ID, share.ID),
+				p.Fail(c.withRoomRemoval(apps.OnRequest(w.At, w.Request), s, w, holder).Ops(w.signed.ID, share.ID),
 					"host %d encrypted request %d (%s) under a key that %s, who is not in its room, holds through operation %s",
 					w.Host, w.ID, w.Kind, decode.ShortID(holder), share)
 			}

@@ -47,6 +47,13 @@ func (v Violation) Ops(ids ...[32]byte) Violation {
 	return v
 }
 
+// Fact adds something that makes what happened wrong, which explain gives as the cause. With an operation, the format says what that
+// does, as in "removes %s from the room". With a zero id, it is a whole clause.
+func (v Violation) Fact(op [32]byte, format string, args ...any) Violation {
+	v.fields.Facts = append(slices.Clip(v.fields.Facts), sim.Fact{Op: op, Text: fmt.Sprintf(format, args...)})
+	return v
+}
+
 // Space sets the space involved.
 func (v Violation) Space(id [32]byte) Violation {
 	v.fields.Space = id

@@ -135,10 +135,18 @@ func (b *builder) simulate(c sim.Config) (*sim.World, *sim.Result, error) {
 	return b.runWorld(c)
 }
 
+// viewUser is an observer that inspects a host when it sees an input, which is before the step. It gets a view only if it sees
+// each event at once.
+type viewUser interface{ UseView(sim.View) }
+
 func (b *builder) runWorld(c sim.Config) (*sim.World, *sim.Result, error) {
 	w, err := sim.New(c)
 	if err != nil {
 		return nil, nil, err
+	}
+	isInStep := c.Workers == 0 && !c.ConcurrentCheckers && !c.BatchCheckers
+	if observer, asksHosts := b.settings.Observe.(viewUser); asksHosts && isInStep {
+		observer.UseView(w)
 	}
 	if b.settings.Ready != nil && !c.UntilTriggered {
 		b.settings.Ready(len(c.Seats))

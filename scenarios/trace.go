@@ -37,6 +37,7 @@ type Tracer struct {
 	notes      []step.NoteKind
 	op         []byte   // the first bytes of an operation's id
 	signatures [][]byte // signatures of the matching operations, learned from their authors' notes
+	view       sim.View // may be nil
 	frames     checkers.Reassembler
 	peers      tracepeer.Table
 	lines      int
@@ -96,6 +97,9 @@ func (t *Tracer) Err() error { return t.err }
 
 // Past reports whether the run is beyond the traced range or the output has failed, so that the run can stop.
 func (t *Tracer) Past() bool { return t.past || t.err != nil }
+
+// UseView lets the tracer ask a host which of its timers is due. A run calls it.
+func (t *Tracer) UseView(v sim.View) { t.view = v }
 
 func (t *Tracer) Name() string { return "trace" }
 

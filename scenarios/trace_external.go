@@ -5,6 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/output/cbortext"
+	"github.com/lifegraph-os/lgos-sim/internal/output/idname"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -12,7 +13,8 @@ import (
 // maxTraced is how many characters of an external node's message a trace shows.
 const maxTraced = 300
 
-// Line formats an event as the tracer prints it: with the peer of its connection, if the tracer has seen that open.
+// Line formats an event as the tracer prints it: with the name of a timer, and with the peer of its connection
+// if the tracer has seen that open.
 func (t *Tracer) Line(e *sim.Event) string {
 	if e.Kind == sim.OnPanic && e.What == external.CrashRule {
 		return fmt.Sprintf("%s host %d.%d crashed: %s", e.ID(), e.Host, e.Life, e.What)
@@ -20,7 +22,7 @@ func (t *Tracer) Line(e *sim.Event) string {
 	if t.External {
 		return sim.FormatEvent(e) + content(e) + t.peers.Suffix(e)
 	}
-	return TraceLine(e) + t.peers.Suffix(e)
+	return idname.TimerLine(e, TraceLine(e), t.view) + t.peers.Suffix(e)
 }
 
 // content returns the start of the packet, request or reply in an event, after a space, or else "".

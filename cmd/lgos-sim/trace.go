@@ -89,7 +89,7 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 	fs.StringVar(&op, "op", "", "only events about the operation whose id starts with `HEX`")
 	fs.DurationVar(&from, "from", 0, "start at this virtual time")
 	fs.DurationVar(&to, "to", 0, "stop at this virtual time")
-	fs.BoolVar(&output.names, "names", false, "print names for timers, commits, jobs and requests")
+	fs.BoolVar(&output.names, "names", false, "print names for commits, jobs and requests too, and not only for timers")
 	fs.StringVar(&output.format, "format", "text", "text, or perfetto for JSON in the Trace Event format")
 	fs.BoolVar(&output.timers, "timers", false, "include timers in the format perfetto; text always has them")
 	fs.StringVar(&f.device, "device", "cpu", "device for compute jobs: cpu, webgpu or auto")
@@ -103,7 +103,7 @@ recording of a real tab or beacon, or a folder of them, with the hosts that veri
 type traceOutput struct {
 	format string
 	timers bool
-	names  bool // not the default, because builds are compared by their traces, line by line
+	names  bool // of other ids than timers; not the default, because builds are compared by their traces, line by line
 
 	hosts    []scenarios.StageHost // empty for recordings
 	perfetto *traceevent.Writer    // nil for text

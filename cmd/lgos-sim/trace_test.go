@@ -5,12 +5,12 @@ import (
 	"testing"
 )
 
-// TestTraceNames checks that --names changes ids and nothing else, and that the default output keeps its numbers.
+// TestTraceNames checks that --names changes ids and nothing else, and that timers have names without it.
 func TestTraceNames(t *testing.T) {
 	args := []string{"trace", "calm-day@1", "--nodes", "12", "--host", "3", "--to", "2s"}
 	plain, named := must(t, args...), must(t, append(args, "--names")...)
-	if !strings.Contains(plain, "<- timer 5404319552844595200\n") || !strings.Contains(named, "<- timer compare-heads\n") {
-		t.Errorf("want the timer's number by default and its name with --names, got\n%s\nand\n%s", plain, named)
+	if strings.Contains(plain, "timer 540") || !strings.Contains(plain, "<- timer compare-heads\n") || !strings.Contains(named, "request client") {
+		t.Errorf("want the names of timers by default and those of requests with --names, got\n%s\nand\n%s", plain, named)
 	}
 	a, b := strings.Fields(plain), strings.Fields(named)
 	if len(a) != len(b) {

@@ -1,8 +1,8 @@
 // Package idname turns the numeric ids of a node's timers, commits, jobs and requests into readable names.
 //
 // Each layer of the node puts a letter in the top byte of its ids, so that they print as numbers such as
-// 5404319552844595202. The names are for display only: digests, records and the default output of trace keep the
-// numbers. A name is always one word, and an id that is not recognized is printed as its number.
+// 5404319552844595202. The names are for display only: digests and records keep the numbers.
+// A name is always one word, and an id that is not recognized is printed as its number.
 package idname
 
 import (
@@ -34,7 +34,7 @@ var schedulerJobs = []struct{ constant, name string }{
 	{"shareKeys", "share-keys"},
 	{"migrateDisk", "migrate-disk"},
 	{"refreshEstimate", "refresh-storage-estimate"},
-	{"runModuleTimers", "module-timers"},
+	{"runModuleTimers", moduleTimers},
 	{"advanceVotes", "votes"},
 	{"beatBroadcast", "broadcast-heartbeat"},
 }
@@ -61,6 +61,49 @@ func Timer(id step.TimerID) string {
 		return fmt.Sprintf("byzantine-action#%d", n)
 	}
 	return ofLauncher(uint64(id))
+}
+
+// The calls that modules schedule share one timer. When it fires, its name is callPrefix and that of the call.
+const moduleTimers, callPrefix = "module-timers", "module:"
+
+// DueTimer is Timer for one that a host is about to handle. If the view is not nil, it asks which module's call is due.
+func DueTimer(id step.TimerID, h sim.HostID, v sim.View) string {
+	name := Timer(id)
+	if name != moduleTimers || v == nil {
+		return name
+	}
+	if call := v.Inspect(h, step.InspectNextCall); len(call) > 1 {
+		return callPrefix + string(call[1:])
+	}
+	return name
+}
+
+// TimerLine is Line for timers alone. The view is as for DueTimer.
+func TimerLine(e *sim.Event, line string, v sim.View) string {
+	word, id, name := subject(e)
+	if word != "timer" {
+		return line
+	}
+	if e.Effect == nil {
+		name = DueTimer(step.TimerID(id), e.Host, v)
+	}
+	return strings.Replace(line, word+" "+strconv.FormatUint(id, 10), word+" "+name, 1)
+}
+
+// Comparable returns a line of a trace with its timer as Timer names it. Builds up to v0.7 print the number instead.
+func Comparable(line string) string {
+	before, rest, hasTimer := strings.Cut(line, " timer ")
+	if !hasTimer {
+		return line
+	}
+	word, _, _ := strings.Cut(rest, " ")
+	name := word
+	if id, err := strconv.ParseUint(word, 10, 64); err == nil {
+		name = Timer(step.TimerID(id))
+	} else if strings.HasPrefix(word, callPrefix) {
+		name = moduleTimers
+	}
+	return before + " timer " + name + rest[len(word):]
 }
 
 // ofLauncher names an id that is not the node's.

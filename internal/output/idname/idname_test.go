@@ -57,3 +57,20 @@ func TestSchedulerJobsMatchTheNode(t *testing.T) {
 		t.Errorf("node/jobs.go declares the jobs\n%v\nbut schedulerJobs names\n%v", inNode, named)
 	}
 }
+
+// nextCall is a view of hosts that have a call scheduled.
+type nextCall struct{ sim.View }
+
+func (nextCall) Inspect(sim.HostID, string) []byte { return []byte("\x01content-transfer") }
+
+func TestATimerIsComparableWithThatOfAnyBuild(t *testing.T) {
+	e := &sim.Event{Input: &step.Timer{ID: 5404319552844595216}}
+	numbered := sim.FormatEvent(e)
+	named := TimerLine(e, numbered, nextCall{})
+	if !strings.HasSuffix(named, "<- timer module:content-transfer") {
+		t.Errorf("the call has no name in %q", named)
+	}
+	if a, b := Comparable(named), Comparable(numbered); a != b || !strings.HasSuffix(a, "<- timer module-timers") {
+		t.Errorf("%q and %q should both name the shared timer", a, b)
+	}
+}

@@ -59,7 +59,7 @@ func (c *comparison) Observe(e *sim.Event) {
 	if c.verdict != nil {
 		return
 	}
-	now, before := scenarios.TraceLine(e), c.next()
+	now, before := idname.Comparable(scenarios.TraceLine(e)), idname.Comparable(c.next())
 	if now != before {
 		c.reportDivergence(now, before, results.Seconds(e.Key.At))
 		return

@@ -1,6 +1,9 @@
 package main
 
 import (
+	"fmt"
+	"strings"
+
 	"github.com/spf13/cobra"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -47,7 +50,14 @@ ordered by how often they contain the words, and all others by creation.`,
 			if err != nil {
 				return err
 			}
-			found, err := scenarios.Query(cmd.OutOrStdout(), run.world, sim.HostID(f.inspected.number), args[1])
+			var result strings.Builder
+			found, err := scenarios.Query(&result, run.world, sim.HostID(f.inspected.number), args[1])
+			for line := range strings.Lines(result.String()) {
+				if strings.HasPrefix(line, "space ") { // the other lines have users' text
+					line = run.stage.NameSpaces(line)
+				}
+				fmt.Fprint(cmd.OutOrStdout(), line)
+			}
 			if err == nil && found == 0 {
 				return exit{exitFail, "nothing matches"}
 			}

@@ -118,7 +118,8 @@ func (f *shrinkFlags) run(cmd *cobra.Command, arg string) error {
 		}
 	}
 	p := newPrinter(w)
-	p.row("fails   ", s.Why)
+	stage, _ := s.Plan.Stage() // without one, spaces keep their ids
+	p.row("fails   ", stage.NameSpaces(s.Why))
 	if s.Cause != "" {
 		p.row("cause   ", s.Cause+", without which the plan does not fail")
 	}

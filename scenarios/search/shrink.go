@@ -7,14 +7,12 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // ErrNotFailing means that a run cannot be shrunk: it does not fail, or not as it was recorded.
@@ -388,17 +386,3 @@ func keyOf(p *scenarios.PlanFile) [32]byte {
 	return sha256.Sum256(b)
 }
 
-// requests counts the requests that a script schedules.
-func requests(sc *sim.Script) (n int) {
-	for _, a := range sc.Args {
-		switch a.Name {
-		case "times":
-			n += len(strings.Fields(a.Value))
-		case "opens":
-			if a.Value == "1" {
-				n++
-			}
-		}
-	}
-	return n
-}

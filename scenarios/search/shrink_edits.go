@@ -9,6 +9,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -129,7 +130,7 @@ type action struct{ script, nth int }
 // actions lists the actions of the scripts that make more than one request.
 func actions(p *scenarios.PlanFile) (list []action) {
 	for i := range p.Plan.Scripts {
-		if n := len(times(&p.Plan.Scripts[i])); requests(&p.Plan.Scripts[i]) > 1 {
+		if n := len(times(&p.Plan.Scripts[i])); shrunk.RequestsIn(&p.Plan.Scripts[i]) > 1 {
 			for k := range n {
 				list = append(list, action{i, k})
 			}
@@ -266,9 +267,6 @@ func withEarliestEnd(p *scenarios.PlanFile) *scenarios.PlanFile {
 func sizeOf(p *scenarios.PlanFile) Size {
 	size := Size{Hosts: len(present(p)), Windows: len(p.Plan.Faults), Virtual: p.Plan.End.Seconds()}
 	size.Entries = size.Windows + len(p.Plan.Scripts)
-	for i := range p.Plan.Scripts {
-		size.Requests += requests(&p.Plan.Scripts[i])
-	}
-	size.Liars, size.Spaces = p.Liars(), len(p.Scenario.Spaces)
+	size.Requests, size.Liars, size.Spaces = shrunk.Requests(p), p.Liars(), len(p.Scenario.Spaces)
 	return size
 }

@@ -105,7 +105,7 @@ const maxRegions = 12
 func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFile) error {
 	g := r.Grade()
 	v.run = runResponse{
-		Name: name, Scenario: r.Scenario, About: r.About, Seed: fmt.Sprint(r.Seed), Nodes: r.Nodes, Outcome: string(r.Outcome), Grade: string(g.Outcome), Why: g.Why, Digest: r.Digest,
+		Name: name, Scenario: r.Scenario, About: r.About, Seed: fmt.Sprint(r.Seed), Nodes: r.Nodes, Outcome: string(r.Outcome), Grade: string(g.Outcome), Why: v.stage.NameSpaces(g.Why), Digest: r.Digest,
 		Build: strings.TrimSpace(r.Build.Commit[:min(len(r.Build.Commit), 12)] + " " + r.Build.Target), End: int64(v.end), Calm: int64(plan.Plan.Calm),
 	}
 	v.describeIndex()
@@ -114,9 +114,9 @@ func (v *Viewer) describe(name string, r *results.Record, plan *scenarios.PlanFi
 	}
 	grades := r.Grades()
 	for i, x := range r.Verdicts {
-		a := verdictResponse{Checker: x.Checker, Property: x.FirstViolation().Property, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: x.Why, At: int64(x.At)}
+		a := verdictResponse{Checker: x.Checker, Property: x.FirstViolation().Property, Outcome: string(x.Outcome), Grade: string(grades[i].Outcome), Why: v.stage.NameSpaces(x.Why), At: int64(x.At)}
 		if x.Outcome == results.Fail {
-			a.Linked = v.link(x.Why)
+			a.Linked = v.link(a.Why)
 		}
 		if err := v.locateViolation(&a, x.FirstViolation()); err != nil {
 			return err

@@ -583,7 +583,8 @@ var LanesPanel = class {
     if (isCurrent) this.fitted = [];
     this.traffic = traffic;
     const messages = traffic.too_many ? "Too many messages to draw" : plural3(traffic.messages.length, "message");
-    const lanes = this.hosts.length < this.run.nodes ? `${count4(this.hosts.length)} of ${count4(this.run.nodes)} hosts` : "all hosts";
+    const present = this.run.hosts.filter((host) => !host.absent).length;
+    const lanes = this.hosts.length < present ? `${count4(this.hosts.length)} of ${count4(present)} hosts` : "all hosts";
     const advice = traffic.too_many ? " Zoom in, or choose a kind or fewer hosts." : "";
     this.status.textContent = `${messages} between ${lanes}, from ${seconds4(from)} to ${seconds4(to)}.${advice}`;
     this.draw();

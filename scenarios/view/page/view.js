@@ -179,7 +179,7 @@ function describe() {
   $('outcome').textContent = expected ? 'failed as expected' : run.grade;
   $('outcome').className = `badge ${run.grade}`;
   $('outcome').hidden = false;
-  $('facts').textContent = (run.recording ? `one real node, ${seconds(run.end)}` : `${plural(run.nodes, 'host')}, ${seconds(run.end)} of virtual time`)
+  $('facts').textContent = (run.recording ? `one real node, ${seconds(run.end)}` : `${plural(run.hosts.filter(h => !h.absent).length, 'host')}, ${seconds(run.end)} of virtual time`)
     + `, ${count(run.inputs)} inputs recorded, digest ${run.digest.slice(0, 16)}, ${run.build}`;
   $('why').textContent = (expected ? 'This scenario is meant to fail, so the run counts as a pass. Reported by ' : '') + (run.why || run.about);
   $('why').hidden = Boolean(run.explainable); // the explanation begins with it

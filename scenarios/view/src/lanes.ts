@@ -203,7 +203,8 @@ export class LanesPanel {
     if (isCurrent) this.fitted = [];
     this.traffic = traffic;
     const messages = traffic.too_many ? "Too many messages to draw" : plural(traffic.messages.length, "message");
-    const lanes = this.hosts.length < this.run.nodes ? `${count(this.hosts.length)} of ${count(this.run.nodes)} hosts` : "all hosts";
+    const present = this.run.hosts.filter((host) => !host.absent).length;
+    const lanes = this.hosts.length < present ? `${count(this.hosts.length)} of ${count(present)} hosts` : "all hosts";
     const advice = traffic.too_many ? " Zoom in, or choose a kind or fewer hosts." : "";
     this.status.textContent = `${messages} between ${lanes}, from ${seconds(from)} to ${seconds(to)}.${advice}`;
     this.draw();

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -19,6 +20,9 @@ import (
 // pageName is what explain leaves beside the record.
 const pageName = "explain.html"
 
+// explainBudget is the CPU time within which explain makes the reruns that no flag has asked for.
+const explainBudget = 8 * time.Second
+
 func newExplain() *cobra.Command {
 	f := &replayFlags{}
 	var opts explain.Options
@@ -26,11 +30,11 @@ func newExplain() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain RUN",
 		Short: "Explain why a run fails",
-		Long: `explain repeats a failing run with a trace, names the cause in one sentence, and prints the steps
-that led to the violation, with the competing writes, changes of rights or failed attempts behind
-it. It follows a late or missing operation to the ancestor that it waits for, and says where the
-time of each long wait went. For a failed bound on a delay, it follows the slowest operation,
-request or task. If nothing failed, it explains a violation by a known defect of a release.
+		Long: `explain repeats a failing run with a trace, and prints the violation and the steps that led to it,
+with the competing writes, changes of rights or failed attempts behind it. If work came late or
+never, it asks the hosts what they wait for, and follows their answers to a fault or a full link.
+It names a cause only if those answers or the checker's facts establish one. If nothing failed, it
+explains a violation by a known defect of a release.
 Of a shrunk plan it also shows the requests and faults, so shrink first. If states diverge, it
 finds the first moment at which they do. Reruns with other network seeds show whether the failure is
 stable, and when it became likely. The same story, with a diagram, is written to OUT/explain.html.
@@ -57,6 +61,9 @@ violation, or both builds behave the same; 3 usage or setup error.`,
 			}
 			if opts.Moments < 0 || opts.Moments == 1 || opts.Moments > 1000 || opts.Tries < 1 || opts.Tries > 1000 {
 				return fmt.Errorf("--moments %d, --tries %d: give 0 or 2 to 1000 moments, and 1 to 1000 tries", opts.Moments, opts.Tries)
+			}
+			if !cmd.Flags().Changed("moments") && !cmd.Flags().Changed("tries") {
+				opts.Budget = explainBudget
 			}
 			out = cmp.Or(out, explainDir(t))
 			release, err := claimOut(cmd, out, claim.Claim{Own: []string{pageName}})

@@ -18,7 +18,7 @@ func TestExplain(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	run(t, dir, "canary")
 	text := must(t, "explain", dir, "--moments", "2", "--tries", "1")
-	for _, want := range []string{"fails   compute/correct-result: acceptance ", "<- the first wrong step", "onset   ", "page    " + filepath.Join(dir, pageName)} {
+	for _, want := range []string{"wrong   acceptance ", "fails   compute/correct-result: ", "<- the first wrong step", "onset   ", "page    " + filepath.Join(dir, pageName)} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the story does not say %q:\n%s", want, text)
 		}

@@ -56,7 +56,7 @@ func TestPrintedCommandsRun(t *testing.T) {
 	}
 	check([]string{"run", file, "--device", "cpu", "--out", "saved", "--junit", "junit.xml"}, "saved/report.html", "junit.xml")
 	check([]string{"sweep", file, "--seeds", "1", "--jobs", "1", "--repeat", "0"})
-	wantAll(t, contentOf(t, sweepDir+"/report.html"), `<pre class="story">cause   `, "\nfails   history/")
+	wantAll(t, contentOf(t, sweepDir+"/report.html"), `<pre class="story">wrong   `, "\nfails   history/")
 	if !testing.Short() {
 		check([]string{"shrink", "saved"})
 		check([]string{"ci", file, "--commit", "0123456", "--seeds", "1", "--out", "ci"}, "ci/summary.md", "ci/junit.xml")

@@ -52,9 +52,9 @@ func firstMatch[T any](list []T, matches func(T) bool) (first T, found bool) {
 // bootAround returns the first step of the boot in which a host made some step, and the first step after that boot.
 func (t *trace) bootAround(h sim.HostID, in int32) (boot, end int32) {
 	end = int32(len(t.steps))
-	for i := range t.marks {
-		if m := &t.marks[i]; m.what == markBoot && m.host == h && m.step > in {
-			end = min(end, m.step)
+	for _, i := range t.restarts[h] {
+		if i > in {
+			end = min(end, i)
 		}
 	}
 	return t.restartBefore(h, in+1), end

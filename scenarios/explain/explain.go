@@ -1,7 +1,6 @@
-// Package explain finds out why a run failed: the shortest causal chain from the faults and the client request to the
-// violation, the first time at which two honest states differed, when the failure became likely, and what one fault
-// contributes. It reruns the plan several times and checks nothing itself: it starts from the fields of a checker's
-// violation.
+// Package explain says what is known about a failed run: the violation, the steps from the faults and the client request to it, what
+// the hosts state about a delay, the first time at which two honest states differed, when the failure became likely, and what one
+// fault contributes. It reruns the plan several times and checks nothing itself: it starts from the fields of a checker's violation.
 package explain
 
 import (
@@ -31,6 +30,9 @@ type Options struct {
 	Set     scenarios.Settings // limits, device and stop function of every run
 	Say     func(string)       // receives one-line progress messages
 
+	// Budget, if not 0, is the CPU time of all runs. The stability and the likelihood are left out if their reruns would exceed it.
+	Budget time.Duration
+
 	ChangedLines ChangedLines // finds the lines of an edit that the story's steps ran; may be nil
 
 	FirstDifference FirstDifference // compares the run with that of a base; may be nil
@@ -43,7 +45,7 @@ var ErrNothing = errors.New("there is nothing to explain")
 type Report struct {
 	Record         *results.Record
 	Verdict        results.Verdict
-	Cause          string // in one sentence; empty if the run's facts show none
+	Cause          string // empty unless stated waits or the checker's facts establish one. A caller may set it before Text, Page or Outline
 	Story          []Line
 	Steps          int // steps in the whole trace
 	Past           int // steps that causally precede the first wrong one
@@ -55,6 +57,8 @@ type Report struct {
 	defect         *results.KnownDefect // see explainer.defect
 	storyInputs    map[int32]*Input
 	conclusions    []conclusion
+	unmeasured     string // the measure that the budget did not allow; may be empty
+	stage          *scenarios.Stage
 	hosts          roster
 	legend         string // the story's hosts, by group
 	shrinkable     bool   // shrinking would show which of the plan's requests matter
@@ -74,6 +78,9 @@ type explainer struct {
 	rec  *results.Record
 	view sim.View // the world at the end of the run
 
+	spent, lastCost time.Duration // CPU time of the runs so far, and of the last; see Options.Budget
+
+	stage     *scenarios.Stage
 	hosts     roster
 	external  bool                // the hosts are no LGOS nodes
 	start     time.Time           // the true wall clock at virtual time 0
@@ -89,6 +96,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 	if opts.Say == nil {
 		opts.Say = func(string) {}
 	}
+	opts.Set.Alone = opts.Set.Alone || opts.Budget > 0 // a record has its CPU time only then
 	x := &explainer{opts: opts}
 	opts.Say("running again with a trace")
 	t := newTrace(&subject{})
@@ -97,6 +105,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		return nil, err
 	}
 	x.rec, x.view = &o.Record, o.World
+	x.charge(x.rec)
 	err = x.readPlan(o)
 	if err != nil {
 		return nil, err
@@ -110,12 +119,13 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 			return nil, err
 		}
 	}
-	r := &Report{Record: x.rec, Verdict: *v, hosts: x.hosts, Steps: len(t.steps), comparesBuilds: opts.Parted != nil, defect: x.defect}
+	r := &Report{Record: x.rec, Verdict: *v, stage: x.stage, hosts: x.hosts, Steps: len(t.steps), comparesBuilds: opts.Parted != nil, defect: x.defect}
 	wrongResult, err := x.findWrongResult(v)
 	if err != nil {
 		return nil, err
 	}
 	s := subjectOf(cmp.Or(wrongResult, v))
+	s.facts = factsOf(o.Result, v)
 	s.resolve(t, x.view)
 	wrong, err := x.findWrongStep(r, s, t)
 	if err != nil {
@@ -125,9 +135,8 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		s.at = time.Duration(x.rec.Virtual)
 	}
 	x.chooseWatched(s, t, wrong)
-	s.findRoot(t, x.view)
-	if x.external || opts.Parted != nil { // only LGOS's replies and frames say what became of a request
-		s.unserved = nil
+	if !x.external && opts.Parted == nil { // only LGOS's replies say what became of a request
+		s.findRoot(t)
 	}
 	if s.known() || s.watch != 0 {
 		opts.Say("running again to follow the first violation of " + s.checker)
@@ -150,14 +159,7 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 		x.markChangedLines(r)
 	}
 	if opts.Moments > 0 {
-		name := cmp.Or(v.FirstViolation().Property, v.Checker)
-		if r.stability, err = x.stability(name); err != nil {
-			return nil, err
-		}
-		if x.plan.LuckAt.Luck == 0 { // a run can change its network seed only once
-			r.Luck, err = x.likelihood(name, s.at)
-		}
-		if err != nil {
+		if err := x.measureTiming(r, v, s.at); err != nil {
 			return nil, err
 		}
 	}
@@ -171,11 +173,22 @@ func Run(first func(scenarios.Settings) (*scenarios.Outcome, error), opts Option
 
 // follow repeats the run with a trace that knows its subject. It also records the links, if that needs them.
 func (x *explainer) follow(t *trace) error {
-	if t.subject.needsLinks() {
+	if s := t.subject; s.delay != nil || s.parting != nil {
 		x.links = t.packets.recordLinks()
 	}
+	defer x.keepOnly(t.Name())()
 	_, err := x.rerun(t, x.samplesFor(t.subject), nil)
 	return err
+}
+
+// keepOnly makes reruns leave out the checkers that one does not need, or all if none has the name, until restore is called. A run
+// that broke keeps them, since their samples may have caused that.
+func (x *explainer) keepOnly(checker string) (restore func()) {
+	before := x.opts.Set.OnlyChecker
+	if x.rec.Broke == "" {
+		x.opts.Set.OnlyChecker = checker
+	}
+	return func() { x.opts.Set.OnlyChecker = before }
 }
 
 // readPlan reads the plan that the first run left, with its hosts and spaces.
@@ -188,7 +201,7 @@ func (x *explainer) readPlan(o *scenarios.Outcome) (err error) {
 	if err != nil {
 		return err
 	}
-	x.hosts, x.external = stage.Hosts, stage.External
+	x.stage, x.hosts, x.external = stage, stage.Hosts, stage.External
 	x.start = time.Unix(0, int64(stage.Wall0))
 	x.shrunkFor = shrunk.For(x.plan)
 	x.placed = map[op.SpaceID]bool{}
@@ -312,6 +325,9 @@ func (x *explainer) run(p *scenarios.PlanFile, observe sim.Checker, luck *sim.Pe
 		set = t.observing(set)
 	}
 	o, err := p.Run(set)
+	if err == nil && luck == nil { // the others run in parallel, and last
+		x.charge(&o.Record)
+	}
 	if err == nil && o.Record.Cut != "" && x.rec.Cut == "" && o.Record.Broke == "" {
 		return nil, fmt.Errorf("a run was cut short: %s", o.Record.Cut)
 	}

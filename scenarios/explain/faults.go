@@ -8,6 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // addCrashes adds the crashes and restarts of the story's hosts during the story.
@@ -28,6 +29,20 @@ func (w *storyBuilder) addCrashes() {
 			text = fmt.Sprintf("restarts (boot %d)", m.n)
 		}
 		w.add(Line{At: m.at, Host: m.host, Text: text, step: m.step, rank: 1, isCrash: m.what == markCrash})
+	}
+}
+
+// addLeaves adds the last time before the violation at which each of the story's hosts became a leaf, if it still is one.
+func (w *storyBuilder) addLeaves() {
+	seen := map[sim.HostID]bool{}
+	for _, m := range slices.Backward(w.t.marks) {
+		if m.what != markLeaf || m.at > w.until() || seen[m.host] {
+			continue
+		}
+		seen[m.host] = true
+		if m.n == 1 && slices.Contains(w.hosts, m.host) {
+			w.addCause(Line{At: m.at, Host: m.host, Text: "leaves the mesh, and becomes a leaf", step: m.step, context: true})
+		}
 	}
 }
 

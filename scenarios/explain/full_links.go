@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/run/linkload"
@@ -16,86 +17,78 @@ const (
 	fullShare = 0.75
 	fullDelay = time.Second
 	linkSlice = 4 * time.Second
+
+	leastQueue = 400 * time.Millisecond // that holds up a small frame
 )
 
-// findFullLinks returns the links of a wait's hosts that were full in it, the one that was so for longest first. The links against the
-// packet's direction count too, since they carry the requests for it and the acknowledgements.
-func (w *storyBuilder) findFullLinks(x wait) (full []obstacle) {
-	if w.x.links == nil || !x.usesNetwork() && x.kind != waitUnanswered {
-		return nil
-	}
-	links := []linkload.Link{
-		{Host: x.from, Direction: linkload.Up}, {Host: x.to, Direction: linkload.Down},
-		{Host: x.from, Direction: linkload.Down}, {Host: x.to, Direction: linkload.Up},
-	}
-	if x.kind == waitUnanswered { // the question has arrived, so only the answer's own link can keep it back
-		links = links[:1]
-	}
-	for _, l := range links {
-		times := w.fullTimes(l, x.interval)
-		if len(times) > 0 {
-			full = append(full, obstacle{kind: byLink, text: fmt.Sprintf("the full %v of %s", l.Direction, w.peer(l.Host)), times: times, link: l})
-		}
-	}
-	slices.SortStableFunc(full, func(a, b obstacle) int { return cmp.Compare(b.times.length(), a.times.length()) })
-	return full
-}
+// linkLoad holds the times of the delay at which a link is full, and those of them at which it has a queue of at least leastQueue.
+type linkLoad struct{ full, queued intervals }
 
-func (w *storyBuilder) fullTimes(l linkload.Link, in interval) (full intervals) {
+func (w *storyBuilder) loadOf(l linkload.Link) linkLoad {
+	load, isKnown := w.loads[l]
+	if isKnown {
+		return load
+	}
+	in := w.s.delay.interval
 	points := w.x.links.Curve(l, in.begin, in.end, 1+int(in.length()/linkSlice))
 	for i, p := range points {
 		slice := interval{p.At, in.end}
 		if i+1 < len(points) {
 			slice.end = points[i+1].At
 		}
-		if p.Rate > 0 && p.Throughput >= fullShare*p.Rate || p.Delay >= fullDelay {
-			full = append(full, slice)
+		isFull := p.Rate > 0 && p.Throughput >= fullShare*p.Rate || p.Delay >= fullDelay
+		if isFull {
+			load.full = append(load.full, slice)
+		}
+		if isFull && p.Delay >= leastQueue {
+			load.queued = append(load.queued, slice)
 		}
 	}
-	return full.merged()
+	w.loads[l] = load
+	return load
 }
 
-// usageIn returns what a link carried from the first to the last of some times.
-func (w *storyBuilder) usageIn(l linkload.Link, times intervals) linkload.Usage {
-	return w.x.links.Usage(l, times[0].begin, times[len(times)-1].end)
+// usageOf returns what a link carried from the first to the last time at which it was full.
+func (w *storyBuilder) usageOf(l linkload.Link) linkload.Usage {
+	full := w.loadOf(l).full
+	return w.x.links.Usage(l, full[0].begin, full[len(full)-1].end)
 }
 
-// summarize names a link's rate and the largest parts of its load, to follow the name of the link.
+// summarize names a link's rate, the largest parts of its load and the connections that ended, to follow the name of the link.
 func (w *storyBuilder) summarize(u linkload.Usage) string {
-	slowest := slices.MinFunc(u.Rates, func(a, b linkload.Rate) int {
-		return cmp.Compare(cmp.Or(a.Bits, unlimitedRate), cmp.Or(b.Bits, unlimitedRate))
-	})
-	text := "(" + linkload.FormatRate(slowest.Bits)
+	const unlimited = 1e18
+	slowest := slices.MinFunc(u.Rates, func(a, b linkload.Rate) int { return cmp.Compare(cmp.Or(a.Bits, unlimited), cmp.Or(b.Bits, unlimited)) })
+	parts := []string{linkload.FormatRate(slowest.Bits)}
 	if slowest.Fault != "" {
-		text += " under " + slowest.Fault
+		parts[0] += " under " + slowest.Fault
 	}
-	if u.Total.All() == 0 {
-		return text + ")"
-	}
-	percent := func(bytes float64) string { return fmt.Sprintf("%.0f %%", 100*bytes/u.Total.All()) }
-	text += fmt.Sprintf(": %s %s frames", percent(u.ByKind[0].Frames()), u.ByKind[0].Kind)
-	if overhead := u.Total.Headers + u.Total.Acks; 5*overhead > u.Total.All() {
-		text += ", " + percent(overhead) + " headers and acknowledgements"
-	}
-	if u.Link.Direction == linkload.Down {
-		text += fmt.Sprintf("; %s from %s", percent(u.ByPeer[0].All()), w.peer(u.ByPeer[0].Peer))
-	}
-	return text + "; " + percent(u.Total.Repeats) + " repeats)"
-}
-
-const unlimitedRate = 1e18
-
-// concludeLink adds what a link carried.
-func (w *storyBuilder) concludeLink(u linkload.Usage) {
-	var byzantine []sim.HostID
-	for _, p := range u.ByPeer {
-		if u.Link.Direction == linkload.Down && w.byzantine(p.Peer) {
-			byzantine = append(byzantine, p.Peer)
+	add := func(bytes float64, name string) {
+		if bytes > 0 && 5*bytes >= u.Total.All() {
+			parts = append(parts, fmt.Sprintf("%.0f %% %s", 100*bytes/u.Total.All(), name))
 		}
 	}
-	text := fmt.Sprintf("from %s to %s, %v", clock(u.Begin), clock(u.End), u)
-	if len(byzantine) > 0 {
-		text += "; Byzantine senders: " + listed(byzantine)
+	for _, k := range slices.SortedStableFunc(slices.Values(u.ByKind), func(a, b linkload.KindBytes) int { return cmp.Compare(b.All(), a.All()) }) {
+		add(k.All(), k.Kind)
 	}
-	w.conclude("link", "%s", text)
+	add(u.Total.Repeats, "repeats")
+	if u.Link.Direction == linkload.Down && len(u.ByPeer) > 0 {
+		add(u.ByPeer[0].All(), "from "+w.peer(u.ByPeer[0].Peer))
+	}
+	ended := slices.DeleteFunc(slices.Clone(w.x.links.Disconnects(u.Link.Host, u.Begin, u.End)), func(d linkload.Disconnect) bool { return d.Cause == sim.EndClosed })
+	text := strings.Join(parts, ", ")
+	if len(ended) > 1 {
+		text += fmt.Sprintf("; %d of the host's connections and dials end meanwhile", len(ended))
+	}
+	return "(" + text + ")"
+}
+
+// concludeFullLinks says what those of some links carried that were full for a tenth of the delay.
+func (w *storyBuilder) concludeFullLinks(links []linkload.Link) {
+	for i, l := range links {
+		if l.Host == 0 || slices.Index(links, l) < i || 10*w.loadOf(l).full.length() <= w.s.delay.length() {
+			continue
+		}
+		u := w.usageOf(l)
+		w.conclude("link", "from %s to %s, %v", clock(u.Begin), clock(u.End), u)
+	}
 }

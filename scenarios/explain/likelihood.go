@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"runtime"
 	"sync"
@@ -21,10 +22,38 @@ type Likelihood struct {
 	Violated time.Duration
 }
 
+// measureTiming adds the stability and the likelihood of a violation at some time to a report, as far as the budget allows.
+func (x *explainer) measureTiming(r *Report, v *results.Verdict, at time.Duration) (err error) {
+	defer x.keepOnly(v.Checker)()
+	name := cmp.Or(v.FirstViolation().Property, v.Checker)
+	r.stability, err = x.stability(name)
+	switch {
+	case err != nil:
+	case r.stability.Seeds < shrunk.OtherSeeds:
+		r.stability, r.unmeasured = shrunk.Stability{}, "stable"
+	case x.plan.LuckAt.Luck != 0: // a run can change its network seed only once
+	case !x.affords(x.opts.Moments * max(1, x.opts.Tries)):
+		r.unmeasured = "onset"
+	default:
+		r.Luck, err = x.likelihood(name, at)
+	}
+	return err
+}
+
+func (x *explainer) charge(r *results.Record) {
+	x.lastCost = time.Duration(cmp.Or(r.Cost.CPU, r.Cost.Wall))
+	x.spent += x.lastCost
+}
+
+// affords reports whether the budget allows some more runs like the last.
+func (x *explainer) affords(runs int) bool {
+	return x.opts.Budget == 0 || x.spent+time.Duration(runs)*x.lastCost <= x.opts.Budget
+}
+
 // stability measures how stable the failure is, as shrinking does.
 func (x *explainer) stability(name string) (s shrunk.Stability, err error) {
 	x.opts.Say("trying other network seeds")
-	for ; s.Seeds < shrunk.OtherSeeds; s.Seeds++ {
+	for ; s.Seeds < shrunk.OtherSeeds && x.affords(1); s.Seeds++ {
 		p := shrunk.WithOtherSeed(*x.plan, s.Seeds+1)
 		o, err := x.run(&p, nil, nil)
 		if err != nil {

@@ -57,108 +57,68 @@ func (t *trace) findHolders(id op.ID, at time.Duration) (found holders) {
 
 func sortedHosts[V any](m map[sim.HostID]V) []sim.HostID { return slices.Sorted(maps.Keys(m)) }
 
-// addLoss adds the step in which the failing host gave up an operation. It names that as the cause, unless the host could have got
-// the operation again: then the cause is whatever kept it from that.
-func (w *storyBuilder) addLoss(l *loss) {
-	var what string
+// addLoss adds how the failing host came to lack an operation, and returns that as a clause.
+func (w *storyBuilder) addLoss(l *loss) string {
+	var clauses []string
 	if l.event != nil {
-		what = w.describeLoss(l, w.opName(w.s.index(l.id)))
-		w.lines = slices.DeleteFunc(w.lines, func(other Line) bool { return other.Host == l.host && other.Text == what })
-		w.addCause(Line{At: w.t.timeOf(l.event.step), Host: l.host, Text: what, step: l.event.step, order: 2})
+		at, text := w.t.timeOf(l.event.step), w.describeLoss(l)
+		w.lines = slices.DeleteFunc(w.lines, func(other Line) bool { return other.Host == l.host && other.Text == text })
+		w.addCause(Line{At: at, Host: l.host, Text: text, step: l.event.step, order: 2})
+		clauses = append(clauses, text+" at "+clock(at)+w.underFault(l.host, at, "full-disk"))
 	}
-	if !w.isFinal(l) {
-		return
-	}
-	var cause string
-	if l.restart == 0 {
-		cause = fmt.Sprintf("%s at %s", w.describeLoss(l, w.nameAwaited(l.id)), clock(w.t.timeOf(l.event.step)))
-	} else {
-		others, _ := w.describeOtherCopies(l)
-		cause = fmt.Sprintf("loses %s in its restart at %s", w.nameAwaited(l.id), clock(w.t.timeOf(l.restart)))
+	if l.restart > 0 {
+		at := w.t.timeOf(l.restart)
+		fault := w.underFault(l.host, at, "lost-disk", "restored-disk", "bad-disk")
+		name := w.nameLost(l)
 		if l.event != nil {
-			cause = fmt.Sprintf("%s at %s%s, and so loses it in its restart at %s",
-				w.describeLoss(l, w.nameAwaited(l.id)), clock(w.t.timeOf(l.event.step)), w.describeDiskFault(l), clock(w.t.timeOf(l.restart)))
+			name = "it"
 		}
-		cause += "; " + others
+		clauses = append(clauses, fmt.Sprintf("loses %s in its restart at %s%s", name, clock(at), fault))
 	}
-	w.cause = w.peer(l.host) + " " + cause
-	if l.event != nil {
-		w.markRoot(func(line *Line) bool { return line.Text == what }, "the loss")
+	if l.restart > 0 && l.id == w.s.ops[0].id && !w.s.isMissing() { // addDelivery has the line otherwise
+		w.addLossAtRestart(0, l.host)
 	}
+	return w.peer(l.host) + " " + strings.Join(clauses, ", and ")
 }
 
-// isFinal reports whether a loss is a cause by itself. See addLoss.
-func (w *storyBuilder) isFinal(l *loss) bool {
-	_, isOutOfReach := w.describeOtherCopies(l)
-	return l.restart == 0 || isOutOfReach
-}
-
-// nameAwaited names the violation's operation, or the ancestor for which it waits.
-func (w *storyBuilder) nameAwaited(id op.ID) string {
-	if id == w.s.ops[0].id {
+// nameLost names the violation's operation, or the ancestor for which it waits.
+func (w *storyBuilder) nameLost(l *loss) string {
+	if l.id == w.s.ops[0].id {
 		return w.opName(0)
 	}
-	return fmt.Sprintf("operation %s, an ancestor of %s,", w.introduce(id), shortID(w.s.ops[0].id))
+	return "the ancestor " + w.introduce(l.id)
 }
 
 // describeLoss words the event of a loss.
-func (w *storyBuilder) describeLoss(l *loss, operation string) string {
+func (w *storyBuilder) describeLoss(l *loss) string {
 	switch l.event.kind {
 	case step.NoteEvicted:
-		return "evicts " + operation + " from its disk"
+		return "evicts " + w.nameLost(l) + " from its disk"
 	case step.NoteWithheld:
-		return "keeps " + operation + " in memory only, for lack of room on its disk"
+		return "keeps " + w.nameLost(l) + " in memory only, for lack of room on its disk"
 	case step.NoteForgotten:
-		return "evicts " + operation + " from its buffer"
+		return "evicts " + w.nameLost(l) + " from its buffer"
 	}
-	return fmt.Sprintf("refuses %s: %s", strings.TrimSuffix(operation, ","), l.event.text)
+	return fmt.Sprintf("refuses %s: %s", w.nameLost(l), l.event.text)
 }
 
-// describeDiskFault names the latest fault that limits the host's disk at the event of a loss, or returns "".
-func (w *storyBuilder) describeDiskFault(l *loss) string {
-	at := results.Seconds(w.t.timeOf(l.event.step))
-	var latest *results.Fault
-	for i := range w.x.rec.Faults {
-		f := &w.x.rec.Faults[i]
-		isActive := f.Kind == "full-disk" && f.Begin <= at && at <= f.End
-		if isActive && affects(f, l.host) && (latest == nil || f.Begin > latest.Begin) {
-			latest = f
-		}
+// underFault names a fault of one of some kinds that is active on a host at a time, or returns "".
+func (w *storyBuilder) underFault(h sim.HostID, at time.Duration, kinds ...string) string {
+	if o := w.findFault(at, func(f *results.Fault) bool { return affects(f, h) }, kinds...); o.kind != byNothing {
+		return ", under " + o.text
 	}
-	if latest == nil {
-		return ""
-	}
-	return ", under the fault full-disk of " + clock(time.Duration(latest.Begin))
+	return ""
 }
 
-// describeOtherCopies says what became of the other copies of a lost operation, and reports whether all are out of the host's reach
-// from its restart to the violation.
-func (w *storyBuilder) describeOtherCopies(l *loss) (text string, isFinal bool) {
-	copies := w.t.findHolders(l.id, w.s.at)
-	since := intervals{{w.t.timeOf(l.restart), w.s.at}}
-	var kinds []string
-	for _, holder := range copies.keeping {
-		reachable := since
-		for _, stop := range w.findStops(wait{kind: waitLacking, from: holder, to: l.host}) {
-			rest := reachable.without(stop.times)
-			if rest.length() < reachable.length() && !slices.Contains(kinds, stop.text) {
-				kinds = append(kinds, stop.text)
-			}
-			reachable = rest
-		}
-		if reachable.length() > 0 {
-			return "", false
-		}
+// addLostAncestor says how the delay's host lost the ancestor for which it buffers the operation at the end, if it did.
+func (w *storyBuilder) addLostAncestor() {
+	d := w.s.delay
+	buffered := w.t.historiesAt(d.host)[d.ID].between(0, w.t.stepAfter(d.end)).last(step.NoteApplied, step.NoteBuffered)
+	if buffered == nil || buffered.kind != step.NoteBuffered {
+		return
 	}
-	var parts []string
-	if lost := slices.DeleteFunc(copies.lost, func(h sim.HostID) bool { return h == l.host }); len(lost) > 0 {
-		parts = append(parts, listed(lost)+" lost it in a restart too")
+	ancestor, isKnown := w.t.awaitedAncestor(d.host, d.ID, buffered.step, w.x.view)
+	if l := w.t.findLoss(ancestor, d.host, d.end); isKnown && l != nil {
+		w.conclude("lost", "%s", w.addLoss(l))
 	}
-	if len(copies.keeping) > 0 {
-		parts = append(parts, fmt.Sprintf("its only other copies, on %s, are out of reach (%s)", listed(copies.keeping), strings.Join(kinds, ", ")))
-	}
-	if len(parts) == 0 {
-		return "no other host ever applied it", true
-	}
-	return strings.Join(parts, ", and "), true
 }

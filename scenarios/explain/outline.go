@@ -58,7 +58,7 @@ func (t *trace) inputsOf(story []Line) map[int32]*Input {
 
 // Outline returns the report's story, with what Text prints before and after it.
 func (r *Report) Outline() Outline {
-	o := Outline{Failure: results.Attribute(r.Verdict.Checker, r.Verdict.Why)}
+	o := Outline{Failure: r.stage.NameSpaces(results.Attribute(r.Verdict.Checker, r.Verdict.Why))}
 	if r.Cause != "" {
 		o.Context = append(o.Context, "Cause: "+r.Cause)
 	}

@@ -9,7 +9,7 @@ import (
 	"gonum.org/v1/plot/plotter"
 
 	"github.com/lifegraph-os/lgos-sim/internal/output/charts"
-	"github.com/lifegraph-os/lgos-sim/results"
+	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 )
 
 //go:embed page.html
@@ -33,15 +33,17 @@ func (r *Report) Page(run string) ([]byte, error) {
 			conclusions = append(conclusions, c.text)
 		}
 	}
+	headline, rest := r.describeViolation()
 	var b bytes.Buffer
 	err = t.Execute(&b, struct {
 		*Report
 		CSS                     template.CSS
 		Run, Failure, Byzantine string
-		Defect                  string
+		Headline, Defect, Hosts string
 		Lanes, Onset            template.HTML
 		Waits, Conclusions      []string
-	}{r, template.CSS(charts.CSS), run, results.Attribute(r.Verdict.Checker, r.Verdict.Why), r.byzantineHosts(), r.describeDefect(), template.HTML(r.Lanes()), onset, waits, conclusions})
+	}{r, template.CSS(charts.CSS), run, rest, r.byzantineHosts(), headline, r.describeDefect(), plural.Count(r.stage.Present(), "host"),
+		template.HTML(r.Lanes()), onset, waits, conclusions})
 	return b.Bytes(), err
 }
 

@@ -83,8 +83,8 @@ func (s *subject) findParting(t *trace) *parting {
 	return last
 }
 
-// addParting adds the end of the last link, with the exchange that it cut off, and names it as the cause. A parting long ago is only
-// the start of the story: the overlay had time to mend it, so what matters is the attempts since.
+// addParting adds the end of the last link, with the exchange that it cut off. A parting long ago is only the start of the story: the
+// overlay had time to mend it, so what matters is the attempts since.
 func (w *storyBuilder) addParting() {
 	p := w.s.parting
 	host, peer := p.conn.host, p.conn.peer
@@ -95,19 +95,19 @@ func (w *storyBuilder) addParting() {
 		how = w.describeEnd(p.conn)
 	}
 	w.addCause(Line{At: p.end, Host: host, Text: how, step: p.endStep, order: 2, isCrash: p.conn.crashed && p.conn.endStep == p.endStep})
-	cause := fmt.Sprintf("the last link from %s to the other hosts ends at %s, when %s %s", listed(p.apart), clock(p.end), w.peer(host), how)
+	text := fmt.Sprintf("the last link from %s to the other hosts ends at %s, when %s %s", listed(p.apart), clock(p.end), w.peer(host), how)
 	if request, answer := w.t.unansweredAt(host, p.endStep); request != nil {
 		w.addExchange(request, answer)
-		cause += fmt.Sprintf(", with no answer yet to its %s frame of %s before", request.kind, span(p.end-request.sent))
+		text += fmt.Sprintf(", with no answer yet to its %s frame of %s before", request.kind, span(p.end-request.sent))
 		if back := w.t.transitBefore(peer, p.end); back > 0 {
-			cause += " on a round trip of " + span(request.arrived-request.sent+back)
+			text += " on a round trip of " + span(request.arrived-request.sent+back)
 		}
 	}
-	cause = joinClauses(cause, w.addSilence(p))
+	text = joinClauses(text, w.addSilence(p))
 	if w.s.at-p.end > recentParting {
-		cause += fmt.Sprintf("; no other link takes its place in the %s that follow", span(w.s.at-p.end))
+		text += fmt.Sprintf("; no other link takes its place in the %s that follow", span(w.s.at-p.end))
 	}
-	w.cause = cause
+	w.conclude("parted", "%s", text)
 	w.markRoot(func(l *Line) bool { return l.Text == how }, "the end of the last link")
 }
 

@@ -39,7 +39,7 @@ func TestPlantedBugs(t *testing.T) {
 				t.Errorf("%d lines are no short story", lines)
 			}
 			flat := strings.Join(strings.Fields(text), " ")
-			if !regexp.MustCompile(`^cause .* fails ` + c.checker + `[/:]`).MatchString(flat) {
+			if !regexp.MustCompile(`^wrong .* fails ` + c.checker + `[/:]`).MatchString(flat) {
 				t.Errorf("another checker's violation is told")
 			}
 			host := regexp.MustCompile(`host (\d+) \(\S+\) ` + c.wrong + `[^<]*<- the first (wrong step|thing missing)`)
@@ -53,6 +53,12 @@ func TestPlantedBugs(t *testing.T) {
 				t.Log(text)
 			}
 		})
+	}
+	for name, cause := range map[string]string{
+		"rooms-removed-member-keeps-key": `cause operation \w+ .* removes \w+ from the room, and host \d+ has applied it at \S+; yet at .* fails confidentiality/room-keys`,
+		"tasks-tolerance-ignored":        `cause host \d+ is honest, and the comparator of its last task.* fails compute/`,
+	} {
+		t.Run(name, func(t *testing.T) { requireMatch(t, explained(t, name, 1), cause) })
 	}
 	t.Run("demotion-ignores-policy", func(t *testing.T) {
 		checkShrunk(t, "demotion-ignores-policy", `client request demote .* which demotes the user of host \d+ to member, with a policy`)

@@ -12,6 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -103,7 +104,8 @@ func (w *storyBuilder) addPlanRequests() {
 		w.addCause(w.requestLine(r))
 	}
 	if rest := left[room:]; len(rest) > 0 {
-		w.conclude("note", "the plan has %s: %s", plural.Count(len(rest), "other request"), countByName(rest))
+		w.conclude("note", "the plan has %s; the story leaves out %s that its clients make: %s",
+			plural.Count(shrunk.Requests(w.x.plan), "request"), plural.Count(len(rest), "call"), countByName(rest))
 	}
 }
 

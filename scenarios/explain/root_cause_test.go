@@ -4,7 +4,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -27,23 +26,19 @@ func reportOf(t *testing.T, p *scenarios.PlanFile, opts Options) *Report {
 	return r
 }
 
-// TestCausesOnTheNodeOfV06 explains real failures of a released node, which stay when the node of the checkout is repaired. Only the
+// TestFactsOnTheNodeOfV06 explains real failures of a released node, which cannot state its waits, and so gets no cause. Only the
 // flooder is built on the checkout's node, so the numbers of its plan may vary.
-func TestCausesOnTheNodeOfV06(t *testing.T) {
+func TestFactsOnTheNodeOfV06(t *testing.T) {
 	slow.Skip(t)
-	for _, c := range []struct{ plan, cause, story string }{
+	for _, c := range []struct{ plan, story string }{
 		{"ancestors-evicted-after-a-receipt",
-			`^host 7 evicts operation 9935b46ccc7c .* an ancestor of c4355c6772f0, from its disk at 52\.0\d+s, under the fault full-disk of 52\.0+s, ` +
-				`and so loses it in its restart at 57\.9\d+s; hosts 1 and 3 lost it .* out of reach \(the fault offline\)$`,
-			`evicts ancestor 9935b46ccc7c \(graph.edit\) from its disk <- the loss .* goes down: tab crash .* for its ancestor 9935b46ccc7c`},
-		{"largest-operations-on-a-slow-downlink",
-			`^host 6 buffers operation \w+ .* ancestor \w+ \(graph.edit, 65.5 kB, from Byzantine host 8\), which is held up for \d{3} s ` +
-				`by the full downlink of host 6 \(64 kbit/s: \d+ % push frames; \d+ % from Byzantine host 8; [4-7]\d % repeats\)`,
-			`wait \d{3} s from 8\.18\d+s: .* is on its way .* link .* % push, \d+ % gossip, .* % from host 8, \d+ % from host 4`},
+			`goes down: tab crash .* for its ancestor 9935b46ccc7c.* lost host 7 evicts the ancestor 9935b46ccc7c .* from its disk at 52\.0\d+s, ` +
+				`under the fault full-disk, and loses .* in its restart at 57\.9\d+s`},
+		{"largest-operations-on-a-slow-downlink", `link .* host 6's downlink \(64 kbit/s\) .* % push, \d+ % gossip, .* % from host 8, .* % repeats`},
 		{"probe-on-a-distant-link",
-			`host 1 closes its connection to host 2 while handling the timer maintain-membership, with no answer yet to its neighbour frame ` +
-				`of 5 s before on a round trip of 5\.94 s`,
-			`141\.48\d+s host 2 \(owners\) sends a shuffle frame to host 1, which is dropped .* answers with a welcome frame`},
+			`141\.48\d+s host 2 \(owners\) sends a shuffle frame to host 1, which is dropped .* answers with a welcome frame.* parted .* ` +
+				`host 1 closes its connection to host 2 while handling the timer maintain-membership, with no answer yet to its neighbour frame ` +
+				`of 5 s before on a round trip of 5\.94 s`},
 	} {
 		t.Run(c.plan, func(t *testing.T) {
 			file := filepath.Join("testdata", "v0.6", c.plan+".yaml")
@@ -56,8 +51,9 @@ func TestCausesOnTheNodeOfV06(t *testing.T) {
 				t.Fatal(err)
 			}
 			r := reportOf(t, p, Options{})
-			requireMatch(t, r.Cause, c.cause)
-			requireMatch(t, r.Text(), `^cause .*`+c.story)
+			requireMatch(t, r.Cause, `^$`)
+			requireMatch(t, r.Text(), c.story)
+			requireMatch(t, r.Text(), `wait .* the release of host \d cannot state its waits`)
 			if len(r.Story) > 14 {
 				t.Errorf("%d lines are more than about a dozen", len(r.Story))
 			}
@@ -76,8 +72,8 @@ func TestKnownDefectOfARelease(t *testing.T) {
 		t.Fatal(err)
 	}
 	r := reportOf(t, p, Options{Moments: 2, Tries: 1})
-	requireMatch(t, r.Text(), `^cause host 4 keeps operation \w+ .* in memory only.* known convergence/acknowledged-writes: .* `+
-		`defect v0\.5 .* \(receipts-without-ancestors\).* stable fails with 3 of 3`)
+	requireMatch(t, r.Text(), `^wrong .* known convergence/acknowledged-writes: .* defect v0\.5 .* \(receipts-without-ancestors\).* `+
+		`lost host 4 keeps .* in memory only.* stable fails with 3 of 3`)
 	if r.Record.Outcome != results.Pass || !HasFailure(r.Record) {
 		t.Errorf("want a run that passes and has something to explain, got %s", r.Record.Outcome)
 	}
@@ -117,9 +113,9 @@ func TestWhereTheTimeWent(t *testing.T) {
 		name, uplink, faults, cause, not string
 		bounds                           []string
 	}{
-		{"link", "256 kbit/s", "", `by the full uplink of host \d \(256 kbit/s: \d+ % \w+ frames.* repeats\); ahead of it is a backlog of \d+`, "the fault", both},
-		{"partition", "50 Mbit/s", "{kind: partition, groups: [ann], begin: 2s, end: 12s}", `by the fault partition$`, "the full", both},
-		{"disk", "50 Mbit/s", "{kind: stalled-disk, groups: [ann], begin: 2s, end: 12s}", `by the fault stalled-disk$`, "the full", both[1:]},
+		{"link", "256 kbit/s", "", `by the full uplink of host \d \(256 kbit/s, \d+ % push\): `, "the fault", both},
+		{"partition", "50 Mbit/s", "{kind: partition, groups: [ann], begin: 2s, end: 12s}", `by the fault partition: `, "the full", both},
+		{"disk", "50 Mbit/s", "{kind: stalled-disk, groups: [ann], begin: 2s, end: 12s}", `by the fault stalled-disk on host \d: host \d waits for a strict commit$`, "the full", both[1:]},
 	} {
 		for _, bound := range c.bounds {
 			t.Run(c.name+"/"+bound, func(t *testing.T) {
@@ -142,7 +138,8 @@ faults: [{kind: power-loss, groups: [beacons], begin: 3s, end: 11s, restart: {le
 steps: [{at: 3200ms, by: ann, do: graph_create, with: {type: note}, reply: any}]`)
 	mute := givesUp{drops: func(b []byte) bool { return wire.Class(b) == wire.ClassAnswer }}
 	r := reportOf(t, p, Options{Checker: "durability/eventual-durability", Set: mute.settings()})
-	requireMatch(t, r.Text(), `wait .* waits for others to store .* s by hosts \d, \d and \d being down`)
+	requireMatch(t, r.Text(), `wait .* states no wait .* held up by host \d, \d or \d being down`)
+	requireMatch(t, r.Cause, `^$`) // the deadline allows for that
 }
 
 // TestALossyPathIsNoFullLink has a backlog whose congestion windows stay small.
@@ -153,7 +150,7 @@ network: {latency: 150ms, loss: 0.04, bandwidth: true, congestion: true, transpo
 groups: [{name: ann, count: 1, role: owner, up: 50 Mbit/s}, {name: others, count: 2, role: member}]
 work: [{kind: broadcasts, groups: [ann], operations: 40, begin: 5s, every: 10ms, bytes: 8000}]
 assert: [{metric: time to durable p100, below: 1s}]`), Options{Checker: "assertions"})
-	requireMatch(t, r.Cause, `by the send buffers of host \d \(\d+ frames .* congestion window.* \d+ retransmissions .* uplink of 50 Mbit/s is busy for \d %`)
+	requireMatch(t, r.Cause, `by the send buffers of host \d, where frames wait for the congestion window`)
 }
 
 // TestAFaultIsNoCauseOfAMissedDeadline has nodes that stop sending operations during a partition, for which the deadline allows.
@@ -161,8 +158,8 @@ func TestAFaultIsNoCauseOfAMissedDeadline(t *testing.T) {
 	p := planOf(t, strings.Replace(bobCutOff, "end: 8s", "end: 20s", 1)+"steps: [{at: 5s, by: ann, do: graph_create, with: {type: note}}]")
 	mute := givesUp{from: 6 * time.Second, drops: func(b []byte) bool { return len(b) > 200 }}
 	r := reportOf(t, p, Options{Checker: "delivery/eventual-delivery", Set: mute.settings()})
-	requireMatch(t, r.Cause, `the longest part of the delay, host \d lacks operation \w+, which host \d holds, held up by no known obstacle$`)
-	requireMatch(t, r.Text(), `wait .* by no known obstacle.* by the fault partition`)
+	requireMatch(t, r.Cause, `^$`)
+	requireMatch(t, r.Text(), `wait .* states no wait.* by the fault partition`)
 }
 
 // TestOneRequestThroughout has many late writes, of which the violation names one. The others are only counted.
@@ -178,7 +175,7 @@ func TestOneRequestThroughout(t *testing.T) {
 	if i < 0 || j < 0 || r.Story[i].step != r.Story[j].step {
 		t.Error("the story does not have the violation's request and the signing of its operation")
 	}
-	requireMatch(t, r.Text(), `the plan has \d\d other requests: \d\d graph_create`)
+	requireMatch(t, r.Text(), `the plan has 40 requests; the story leaves out \d\d calls that its clients make: \d\d graph_create`)
 }
 
 func TestTheViolationsRequestIsNotReplacedByASlowerOne(t *testing.T) {
@@ -218,11 +215,4 @@ func TestChangedLines(t *testing.T) {
 		return nil, errors.New("no child")
 	})
 	requireMatch(t, failed.Text(), `not marked: no child`)
-}
-
-func TestIntervals(t *testing.T) {
-	got := intervals{{8, 12}, {0, 3}, {2, 6}, {7, 7}}.merged().without(intervals{{11, never}, {1, 2}, {5, 9}})
-	if want := (intervals{{0, 1}, {2, 5}, {9, 11}}); !reflect.DeepEqual(got, want) || got.length() != 6 {
-		t.Errorf("want %v, got %v", want, got)
-	}
 }

@@ -53,7 +53,7 @@ func (w *storyBuilder) addSlowest() {
 	case s.awaitsDelivery():
 		w.addArrival(s.hosts[0])
 	case s.awaitsSpread():
-		w.addArrival(w.lastReached())
+		w.addArrival(s.lastReached(w.t))
 	case len(s.ops) > 0 && s.isAboutTask():
 		w.addOperations()
 		w.addWorkers()
@@ -100,11 +100,11 @@ func (w *storyBuilder) addArrival(h sim.HostID) {
 }
 
 // lastReached returns the host at which the first operation arrived last within the slowest work, or 0.
-func (w *storyBuilder) lastReached() (last sim.HostID) {
+func (s *subject) lastReached(t *trace) (last sim.HostID) {
 	seen := map[sim.HostID]bool{}
-	for _, a := range w.t.applied {
-		h := sim.HostID(w.t.steps[a.step].host)
-		if a.id == w.s.ops[0].id && !seen[h] && w.t.timeOf(a.step) <= w.until() {
+	for _, a := range t.applied {
+		h := t.hostOf(a.step)
+		if a.id == s.ops[0].id && !seen[h] && t.timeOf(a.step) <= time.Duration(s.slowest.End) {
 			seen[h], last = true, h
 		}
 	}

@@ -52,7 +52,7 @@ func (w *storyBuilder) addSteps() {
 		return
 	}
 	for _, a := range w.t.applied {
-		if p := &w.t.steps[a.step]; a.id == w.s.ops[0].id && sim.HostID(p.host) == w.s.hosts[0] {
+		if p := &w.t.steps[a.step]; a.id == w.s.ops[0].id && sim.HostID(p.host) == w.s.hosts[0] && time.Duration(p.at) >= w.s.at {
 			text := fmt.Sprintf("still lacks %s, which it applies at %s", w.opName(0), clock(time.Duration(p.at)))
 			w.add(Line{At: w.s.at, Host: w.s.hosts[0], Text: text, Lacks: !w.missing, step: -1, order: 4})
 			return

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/linkload"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -33,7 +34,6 @@ type Line struct {
 	request   *clientRequest // that the line describes
 	context   bool           // background that is never marked as the wrong step
 	isLink    bool           // it only joins two steps of a causal chain, so a fuller line for its step replaces it
-	isGuess   bool           // it is marked only as the last step before a sample, and is not at the failing host
 	isCrash   bool           // the line is about a crash, and its step is only the last one before that
 	via       []sim.HostID   // the relays between From and Host
 	byzantine string         // the Byzantine action that the host takes, or whose packet it receives
@@ -74,8 +74,9 @@ type storyBuilder struct {
 	causes      int // lines that addCause added
 	conclusions []conclusion
 
-	delay    *delay        // nil unless something came late or never
-	unserved *unservedPath // that of the delay, if it is an unserved request's
+	waits    waitSummary
+	loads    map[linkload.Link]linkLoad           // see loadOf
+	messages map[[2]sim.HostID][]linkload.Message // by sender and receiver, as far as they were needed
 	cause    string
 	root     int32 // the step that is marked in place of the wrong one, if rootName is set
 	rootName string
@@ -84,8 +85,8 @@ type storyBuilder struct {
 // buildStory describes how each operation of the violation got from its request to the failing host, what that host
 // reported about it, which hosts crashed on the way, and the first wrong step.
 func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
-	w := &storyBuilder{x: x, s: s, t: t, wrong: wrong}
-	w.delay = w.accountForDelay()
+	w := &storyBuilder{x: x, s: s, t: t, wrong: wrong, loads: map[linkload.Link]linkLoad{}, messages: map[[2]sim.HostID][]linkload.Message{}}
+	w.waits = w.summarizeWaits()
 	if s.slowest != nil {
 		w.addSlowest()
 		w.complete(r)
@@ -104,8 +105,11 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 		w.complete(r)
 		return
 	}
-	if w.waitsForPeer() {
+	if s.unserved != nil {
 		w.addUnserved()
+		if isScripted(s.checker) {
+			w.addSteps()
+		}
 		w.complete(r)
 		return
 	}
@@ -130,6 +134,8 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	w.addMissedWrite()
 	if w.view != nil && s.isStale() {
 		w.addMissedOperation()
+	} else if w.view != nil && w.addChangesSinceView() {
+		w.wrong = -1
 	} else if (s.isMissing() && w.wrong < 0 || s.isLate()) && !w.hasOutsideCause() && w.explainCatchUp() {
 		w.missing = true
 	} else if w.wrong >= 0 {
@@ -141,10 +147,9 @@ func (x *explainer) buildStory(r *Report, s *subject, t *trace, wrong int32) {
 	w.complete(r)
 }
 
-// hasOutsideCause reports whether congestion or a loss explains a late or missing operation, whatever it says and whoever was asked for it,
-// or whether a peer explains an unserved request.
+// hasOutsideCause reports whether the story is that of a wait, whatever the operations say and whoever was asked for them.
 func (w *storyBuilder) hasOutsideCause() bool {
-	return w.waitsForPeer() || w.delay.isCongested() || w.delay != nil && w.delay.loss != nil && w.isFinal(w.delay.loss)
+	return w.s.unserved != nil || w.waits.main != nil && w.waits.main.end().kind != byFault
 }
 
 // addOperations adds the course of the violation's operations, or of its private task.
@@ -187,17 +192,16 @@ func (w *storyBuilder) complete(r *Report) {
 	if w.s.parting != nil {
 		w.addParting()
 	}
-	if w.delay != nil {
+	if w.s.delay != nil {
 		w.addDelay()
 	}
-	if w.delay != nil && w.delay.loss != nil {
-		w.addLoss(w.delay.loss)
-	}
-	if w.s.liveness && w.s.watch != 0 && !w.waitsForPeer() {
+	if w.s.liveness && w.s.watch != 0 && !w.hasOutsideCause() {
 		w.addAttempts()
 		w.addFullQueues()
 	}
-	w.nameCause()
+	if len(w.s.facts) > 0 {
+		w.blameFacts()
+	}
 	if w.x.shrunkFor != "" {
 		w.addPlanRequests()
 	}
@@ -217,6 +221,22 @@ func (w *storyBuilder) complete(r *Report) {
 		w.wrong, w.missing = w.root, false
 	}
 	r.Past, r.missing = w.t.causalPast(w.wrong), w.missing
+}
+
+// addDelay adds the loss that began the delay, what the hosts have stated about it, and the cause if that establishes one.
+func (w *storyBuilder) addDelay() {
+	var loss string
+	if l := w.s.delay.loss; l != nil {
+		loss = w.addLoss(l)
+	}
+	if w.waits.main != nil {
+		w.blameWaits(loss)
+	} else if loss != "" {
+		w.conclude("lost", "%s", loss)
+	}
+	w.addLostAncestor()
+	w.concludeWaits()
+	w.addLeaves()
 }
 
 // addArrows gives each line that names a sender the packet that its step received from there.
@@ -360,6 +380,10 @@ func (w *storyBuilder) markWrongStep() {
 			return
 		}
 	}
+	if isOnlyLast := w.s.event == nil && len(w.s.hosts) > 0 && sim.HostID(p.host) != w.s.hosts[0]; isOnlyLast { // before a sample
+		w.wrong = -1
+		return
+	}
 	goes := "goes wrong"
 	if w.x.opts.Parted != nil {
 		goes = "behaves differently"
@@ -375,7 +399,6 @@ func (w *storyBuilder) markWrongStep() {
 	if a, applies := firstMatch(w.t.applied, func(a appliedOp) bool { return a.step == w.wrong }); applies {
 		l.Text += "; applies operation " + w.introduce(a.id)
 	}
-	l.isGuess = w.s.event == nil && len(w.s.hosts) > 0 && l.Host != w.s.hosts[0]
 	w.add(l)
 }
 

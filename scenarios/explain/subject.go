@@ -38,8 +38,9 @@ type subject struct {
 	slowest          *results.SlowWork // the work behind a failed bound on a delay, or nil
 	lostWrite        bool              // an acknowledged write is missing at the end; the violation has the time of the acknowledgement
 	privateTask      bool              // ops[0] is no operation but a private task, of which only notes exist
-	delivery         *criticalPath     // of ops[0] to the first host, if it came late or never
-	unserved         *unservedRequest  // may be nil
+	delay            *delay            // of the work that came late or never; may be nil
+	unserved         *clientRequest    // that has failed or is still open after a long wait; may be nil
+	facts            []sim.Fact        // see factsOf
 	parting          *parting          // how the first host came to be apart from the others; may be nil
 }
 
@@ -48,12 +49,9 @@ type subjectOp struct {
 	id    op.ID
 	bytes []byte // nil if no host revealed them
 	kind  string
-	role  string // "task" or "result" for an operation of a compute acceptance, or roleAncestor; otherwise empty
+	role  string // "task" or "result" for an operation of a compute acceptance; otherwise empty
 	space op.SpaceID
 }
-
-// roleAncestor is the role of an operation for which the violation's operation waits.
-const roleAncestor = "ancestor"
 
 func (s *subject) known() bool { return len(s.ops) > 0 || s.request != 0 || s.event != nil }
 

@@ -10,16 +10,20 @@ import (
 // Text formats the report for a terminal.
 func (r *Report) Text() string {
 	var b strings.Builder
-	v := &r.Verdict
+	headline, rest := r.describeViolation()
+	if r.comparesBuilds {
+		b.WriteString(results.Row("changed ", results.Attribute(r.Verdict.Checker, r.Verdict.Why)))
+	} else {
+		b.WriteString(results.Row("wrong   ", headline))
+	}
 	if r.Cause != "" {
 		b.WriteString(results.Row("cause   ", r.Cause))
 	}
-	failure := results.Attribute(v.Checker, v.Why)
 	if r.defect != nil {
-		b.WriteString(results.Row("known   ", failure))
+		b.WriteString(results.Row("known   ", rest))
 		b.WriteString(results.Row("defect  ", r.describeDefect()))
-	} else {
-		b.WriteString(results.Row(r.word("changed ", "fails   "), failure))
+	} else if !r.comparesBuilds {
+		b.WriteString(results.Row("fails   ", rest))
 	}
 	if r.legend != "" {
 		b.WriteString(results.Row("hosts   ", r.legend))
@@ -59,6 +63,9 @@ func (r *Report) Text() string {
 	}
 	if r.Luck != nil {
 		b.WriteString(results.Row("onset   ", r.Luck.String()))
+	}
+	if r.unmeasured != "" {
+		b.WriteString(results.Row(fmt.Sprintf("%-8s", r.unmeasured), "not measured, since the reruns would take long; --moments 8 makes them"))
 	}
 	if r.Without != nil {
 		for i, line := range r.Without.Lines() {

@@ -36,18 +36,19 @@ type trace struct {
 	byzantineInputs  map[int32]string            // kind of Byzantine action, by the step that received its packet
 
 	opEvents       []opEvent
-	connections    []*connection
 	neighbourships []*neighbourship
 	exchanged      []*exchangedPacket
-	requestFrames  []requestFrame // of subject.unserved
-	askedNumbers   map[askedNumber]bool
-	names          []string // of frames and timers; the first is empty
+	restarts       map[sim.HostID][]int32 // the steps of each host's boots but the first
+	names          []string               // of frames and timers; the first is empty
 	nameIDs        map[string]uint16
 
-	histories map[sim.HostID]map[op.ID]opHistory // see historiesAt
-	decoded   map[op.ID]*op.Operation            // see operation
-	store     *op.Store
+	histories   map[sim.HostID]map[op.ID]opHistory // see historiesAt
+	ofOperation map[op.ID]map[sim.HostID]opHistory // see historiesOf
+	decoded     map[op.ID]*op.Operation            // see operation
+	store       *op.Store
 
+	view       sim.View // may be nil
+	waits      []waitSample
 	state      hostSamples
 	inputs     []hostInput
 	attempts   []attempt
@@ -62,12 +63,11 @@ type clientRequest struct {
 	body     []byte
 	step     int32
 	waited   time.Duration // for its host, before that step
+	mono     time.Duration // the time of that step by the host's monotonic clock
 	op       op.ID         // that the first reply names
 	accepted time.Duration
 	durable  time.Duration // 0 if it was never reported durable
 	denial   step.DenialCode
-
-	durableStep int32
 
 	hasEnded, hasFailed bool
 	endStep             int32 // of the first reply that ends it
@@ -88,11 +88,12 @@ type stepRecord struct {
 }
 
 type hostState struct {
-	boot    time.Duration
-	last    int32        // its latest step
-	peers   []sim.HostID // by connection of the current boot
-	commits []commit     // pending commits that are strict or write one of the subject's operations
-	relaxed []int        // the subject's operations that a relaxed commit alone covers
+	boot       time.Duration
+	monoOrigin time.Duration // the virtual time less its monotonic clock, which stands still in a sleep
+	last       int32         // its latest step
+	peers      []sim.HostID  // by connection of the current boot
+	commits    []commit      // pending commits that are strict or write one of the subject's operations
+	relaxed    []int         // the subject's operations that a relaxed commit alone covers
 
 	connections map[step.Conn]*connection // that are open or being dialed
 	neighbours  []*neighbourship
@@ -153,9 +154,6 @@ type mark struct {
 	delivered bool // for markSent: the packet arrived
 }
 
-// asksToStore reports whether the mark's packet requests a receipt, or is a request to a beacon.
-func (m *mark) asksToStore() bool { return m.n == 1 || m.class == "ask" }
-
 // The kinds of marks. A mark for a note has the note's kind instead.
 const (
 	markReply    = "replied"
@@ -164,6 +162,7 @@ const (
 	markCrash    = "crashed"
 	markBoot     = "booted"
 	markPanic    = "broke"
+	markLeaf     = "leaf"    // n is 1 if the host leaves the mesh, and 0 if it rejoins
 	markCommit   = "writes"  // a commit with the operation was issued; n is 1 if it is strict
 	markRelaxed  = "relaxed" // a relaxed commit with the operation finished
 	markSynced   = "safe"    // a strict commit covers it
@@ -173,11 +172,11 @@ const (
 
 func newTrace(s *subject) *trace {
 	return &trace{subject: s, packets: newPacketsInFlight(), authored: map[op.ID]authoredOp{},
-		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{}, askedNumbers: map[askedNumber]bool{},
-		state: hostSamples{ofSenders: map[sim.HostID][]queueSample{}},
+		byzantineActions: map[int32][]byzantineAction{}, byzantineInputs: map[int32]string{}, restarts: map[sim.HostID][]int32{}, ofOperation: map[op.ID]map[sim.HostID]opHistory{},
 		names: []string{""}, nameIDs: map[string]uint16{}, histories: map[sim.HostID]map[op.ID]opHistory{}, decoded: map[op.ID]*op.Operation{}}
 }
 
+func (t *trace) UseView(v sim.View)          { t.view = v }
 func (t *trace) Name() string                { return "explain" }
 func (t *trace) Verdict(sim.End) sim.Verdict { return sim.Verdict{Checked: len(t.steps)} }
 func (t *trace) Wants() sim.Kinds {
@@ -279,6 +278,7 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 		*h = hostState{boot: e.Key.At, last: h.last, peers: h.peers[:0], begun: map[workID]int32{}}
 		r.changed = true
 		if x.Life > 1 {
+			t.restarts[e.Host] = append(t.restarts[e.Host], i)
 			t.addMark(mark{what: markBoot, at: e.Key.At, step: i, host: e.Host, op: -1, n: int64(x.Life)})
 		}
 	case *step.ConnUp:
@@ -294,14 +294,14 @@ func (t *trace) onInput(e *sim.Event, h *hostState) {
 	case *step.JobDone:
 		r.origin = h.endWork(e.Kind, x.ID)
 	case *step.Timer:
-		r.name = t.nameID(idname.Timer(x.ID))
+		r.name = t.nameID(idname.DueTimer(x.ID, e.Host, t.view))
 	case *step.Packet:
 		r.name = t.nameID(wire.KindName(x.Bytes))
 		t.onPacket(e, &r, i, x.Bytes)
 	case *step.Request:
-		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i, waited: e.Waited})
+		t.requests = append(t.requests, clientRequest{host: e.Host, id: x.ID, body: x.Body, step: i, waited: e.Waited, mono: e.Now.Mono})
 	}
-	h.last = i
+	h.last, h.monoOrigin = i, h.boot+e.SinceBoot()-e.Now.Mono
 	t.steps = append(t.steps, r)
 	if t.subject.endsExternalRun() && e.Host == t.subject.hosts[0] {
 		t.keepInput(e, h)
@@ -373,6 +373,8 @@ func (t *trace) onNote(h *hostState, host sim.HostID, at time.Duration, n *step.
 		}
 	case step.NoteLie:
 		t.byzantineActions[h.last] = append(t.byzantineActions[h.last], byzantineAction{n.Text, int32(n.N)})
+	case step.NoteLeaf:
+		t.addMark(mark{what: markLeaf, at: at, step: h.last, host: host, op: -1, n: n.N})
 	case step.NoteNeighbour:
 		t.onNeighbourNote(h, host, at, n)
 	case step.NoteBlamed, step.NoteRecovered, step.NoteRefused:

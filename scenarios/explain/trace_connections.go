@@ -26,12 +26,11 @@ type neighbourship struct {
 	endStep int32
 }
 
-// exchangedPacket is a packet between the two hosts of subject.parting, or one for subject.unserved.
+// exchangedPacket is a packet between the two hosts of subject.parting.
 type exchangedPacket struct {
 	from, to          sim.HostID
 	kind              string
 	reliable          bool
-	serial            uint32
 	sent, arrived     time.Duration // arrived is never if it did not
 	sentIn, arrivedIn int32         // the steps
 }
@@ -66,7 +65,6 @@ func (t *trace) connectionOf(e *sim.Event, h *hostState, conn step.Conn, peer st
 	}
 	if h.connections[conn] == nil {
 		h.connections[conn] = &connection{host: e.Host, peer: sim.HostOf(peer), open: interval{never, never}, endStep: -1}
-		t.connections = append(t.connections, h.connections[conn])
 	}
 	return h.connections[conn]
 }
@@ -110,30 +108,16 @@ func (h *hostState) endNeighbourships(e *sim.Event, ends func(*neighbourship) bo
 	h.neighbours = rest
 }
 
-// connected returns the times at which a host has an open connection to a peer.
-func (t *trace) connected(host, peer sim.HostID) (open intervals) {
-	for _, c := range t.connections {
-		if c.host == host && c.peer == peer {
-			open = append(open, c.open)
-		}
-	}
-	return open.merged()
-}
-
-// keepExchanged records a send between the hosts that parted, or one for the unserved request. It returns nil for any other.
+// keepExchanged records a send between the hosts that parted. It returns nil for any other.
 func (t *trace) keepExchanged(h *hostState, from sim.HostID, at time.Duration, x *step.Send) *exchangedPacket {
 	to, parting := h.peers[x.Conn], t.subject.parting
-	isBetweenParted := parting != nil && parting.isBetween(from, to)
-	if !isBetweenParted && t.subject.unserved == nil {
+	if parting == nil || !parting.isBetween(from, to) {
 		return nil
 	}
-	p := exchangedPacket{
-		from: from, to: to, kind: wire.KindName(x.Bytes), reliable: x.Channel == step.Reliable, serial: t.packets.serials[from],
+	p := &exchangedPacket{
+		from: from, to: to, kind: wire.KindName(x.Bytes), reliable: x.Channel == step.Reliable,
 		sent: at, arrived: never, sentIn: h.last, arrivedIn: -1,
 	}
-	if !isBetweenParted {
-		return t.keepForRequest(p, x.Bytes)
-	}
-	t.exchanged = append(t.exchanged, &p)
-	return &p
+	t.exchanged = append(t.exchanged, p)
+	return p
 }

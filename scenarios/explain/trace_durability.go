@@ -37,7 +37,7 @@ func (t *trace) onReply(host sim.HostID, at time.Duration, r *step.Reply) {
 			_ = cbor.Unmarshal(r.Body, &denial) // a malformed denial has no code
 			a.denial = denial.Code
 		case r.Status == step.Durable && a.durable == 0:
-			a.durable, a.durableStep = max(at, 1), t.hosts[host].last
+			a.durable = max(at, 1)
 		}
 		return
 	}

@@ -25,7 +25,7 @@ type opHistory []opEvent
 // onOperationNote records what became of an operation. Applications are in trace.applied.
 func (t *trace) onOperationNote(h *hostState, n *step.Note) {
 	staysInMemory := n.Kind == step.NoteWithheld && n.N == step.WithheldWrite
-	kept := []step.NoteKind{step.NoteSaved, step.NoteBuffered, step.NoteForgotten, step.NoteRefused, step.NoteEvicted, step.NoteReceipt, step.NoteDurable}
+	kept := []step.NoteKind{step.NoteBuffered, step.NoteForgotten, step.NoteRefused, step.NoteEvicted, step.NoteDurable}
 	if staysInMemory || slices.Contains(kept, n.Kind) {
 		t.opEvents = append(t.opEvents, opEvent{h.last, n.Kind, n.Op, n.Text})
 	}
@@ -62,11 +62,13 @@ func (t *trace) historiesAt(h sim.HostID) map[op.ID]opHistory {
 
 // historiesOf returns the history of an operation at every host.
 func (t *trace) historiesOf(id op.ID) map[sim.HostID]opHistory {
-	histories := map[sim.HostID]opHistory{}
-	for _, e := range t.selectOpEvents(func(_ int32, other op.ID) bool { return other == id }) {
-		histories[t.hostOf(e.step)] = append(histories[t.hostOf(e.step)], e)
+	if t.ofOperation[id] == nil {
+		t.ofOperation[id] = map[sim.HostID]opHistory{}
+		for _, e := range t.selectOpEvents(func(_ int32, other op.ID) bool { return other == id }) {
+			t.ofOperation[id][t.hostOf(e.step)] = append(t.ofOperation[id][t.hostOf(e.step)], e)
+		}
 	}
-	return histories
+	return t.ofOperation[id]
 }
 
 // between returns the events from one step up to another, which is left out.
@@ -102,26 +104,12 @@ func (t *trace) stepAfter(at time.Duration) int32 {
 
 // restartBefore returns the step of a host's last restart before another step, or 0 if it is still in its first boot.
 func (t *trace) restartBefore(h sim.HostID, before int32) (restart int32) {
-	for i := range t.marks {
-		if m := &t.marks[i]; m.what == markBoot && m.host == h && m.step < before {
-			restart = m.step
+	for _, i := range t.restarts[h] {
+		if i < before {
+			restart = i
 		}
 	}
 	return restart
-}
-
-// downtime returns the intervals from each crash of a host to its restart.
-func (t *trace) downtime(h sim.HostID) (down intervals) {
-	for i := range t.marks {
-		switch m := &t.marks[i]; {
-		case m.host != h:
-		case m.what == markCrash && !down.contains(m.at):
-			down = append(down, interval{m.at, never})
-		case m.what == markBoot && len(down) > 0:
-			down[len(down)-1].end = min(down[len(down)-1].end, m.at)
-		}
-	}
-	return down
 }
 
 // operation returns a decoded operation, or nil if no host revealed it.

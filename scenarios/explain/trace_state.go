@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/hex"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -22,8 +21,6 @@ const queueSamples = 100
 type hostSamples struct {
 	queues      []queueSample
 	invalidated map[op.ID]bool // at the latest sample
-
-	ofSenders map[sim.HostID][]queueSample // the queues of subject.slowSenders
 }
 
 // queueSample holds a host's queues at one time, by name.
@@ -49,21 +46,22 @@ func (x *explainer) samplesFor(s *subject) []time.Duration {
 			samples = append(samples, (last / queueSamples * (i + 1)).Truncate(time.Millisecond))
 		}
 	}
+	if s.delay != nil {
+		samples = append(samples, slices.DeleteFunc(s.delay.sampleTimes(), func(at time.Duration) bool { return at > x.plan.Plan.End })...)
+	}
 	slices.Sort(samples)
 	return slices.Compact(samples)
 }
 
-// Sample reads the queues of the failing host and of the slow senders, and the operations that the failing host has invalidated.
+// Sample asks for the waits of the delay, and reads the failing host's queues and the operations that it has invalidated.
 func (t *trace) Sample(at time.Duration, v sim.View) {
+	t.sampleWaits(at, v)
 	h := cmp.Or(t.subject.watch, cmp.Or(t.subject.hosts...))
 	if h == 0 || at > t.subject.at {
 		return
 	}
 	inspect := func(query string) []byte { return inspectHost(v, h, query) }
 	t.state.queues = append(t.state.queues, sampleQueues(v, h, at))
-	for _, sender := range t.subject.slowSenders() {
-		t.state.ofSenders[sender] = append(t.state.ofSenders[sender], sampleQueues(v, sender, at))
-	}
 	const idBytes = len(op.ID{})
 	t.state.invalidated = map[op.ID]bool{}
 	for space := range slices.Chunk(inspect(step.InspectSpaces), idBytes) {
@@ -87,45 +85,4 @@ func sampleQueues(v sim.View, h sim.HostID, at time.Duration) queueSample {
 		sample.queues[name] = q
 	}
 	return sample
-}
-
-// slowSenders returns the hosts that have the awaited operation for long before they send it.
-func (s *subject) slowSenders() (senders []sim.HostID) {
-	if s.slowWrite != nil {
-		return []sim.HostID{s.slowWrite.host}
-	}
-	if s.delivery == nil {
-		return nil
-	}
-	for _, x := range s.delivery.waits {
-		if x.kind == waitUnsent && x.length() >= longWait {
-			senders = withHost(senders, x.from)
-		}
-	}
-	return senders
-}
-
-// describeFullQueue names the queue of a wait's sender that is most often at its limit, if that is so in most samples of the wait.
-func (t *trace) describeFullQueue(x wait) string {
-	const minSamples = 3
-	samples, full, limits := 0, map[string]int{}, map[string]int{}
-	for _, s := range t.state.ofSenders[x.from] {
-		if s.at < x.begin || s.at > x.end {
-			continue
-		}
-		samples++
-		for name, q := range s.queues {
-			if q.isFull() {
-				full[name], limits[name] = full[name]+1, q.limit
-			}
-		}
-	}
-	if samples < minSamples || len(full) == 0 || x.kind == waitTransit {
-		return ""
-	}
-	name := slices.MaxFunc(slices.Sorted(maps.Keys(full)), func(a, b string) int { return cmp.Compare(full[a], full[b]) })
-	if 2*full[name] <= samples {
-		return ""
-	}
-	return fmt.Sprintf("the queue %s of host %d is at its limit of %d in %d of %d samples", name, x.from, limits[name], full[name], samples)
 }

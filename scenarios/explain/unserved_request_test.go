@@ -47,7 +47,7 @@ steps:
   - {at: 6s, by: ann, do: run_task, with: {name: prefixsum.u32, input: [1, 2, 3], quorum: 1}}
 `
 
-// TestUnservedRequests keeps a request from being served in different ways. The cause must name that way and no other.
+// TestUnservedRequests keeps a request from being served in different ways. A peer that is silent for no stated reason is no cause.
 func TestUnservedRequests(t *testing.T) {
 	drops := func(class uint8, with string, least int) givesUp {
 		return givesUp{drops: func(b []byte) bool {
@@ -60,24 +60,29 @@ func TestUnservedRequests(t *testing.T) {
 	for _, c := range []struct {
 		name, plan, checker string
 		mutant              givesUp
-		cause, not          string
+		cause, waits        string
 	}{
-		{"silent holder", fetchOfAFile, "convergence/file-fetch-served", drops(wire.ClassDirect, "content", 4000),
-			`^the request fetch_attachment at host \d fails after \S+ s: for \S+ s, host \d has received the request for chunk 1 and sends no answer$`, "fault"},
-		{"silent beacons", quorumRead, "availability", silentBeacons,
-			`^the request view_quorum at host \d fails .*: for \S+ s, host \d has received the quorum read and sends no answer; no answer arrives from hosts \d and \d either$`, "fault"},
-		{"silent worker", privateTask, "steps", drops(wire.ClassTask, "result", 0),
-			`^the request run_task at host \d has not ended .* host \d has received the assignment of the task and sends no answer$`, "fault"},
+		{"silent holder", fetchOfAFile, "convergence/file-fetch-served", drops(wire.ClassDirect, "content", 4000), `^$`,
+			`the timer module:content-transfer .* waits for a chunk from host \d \[chunk since \S+, node/internal/content/chunk_requests.go\]; host \d states no wait`},
+		{"silent beacons", quorumRead, "availability", silentBeacons, `^$`, `\[beacon-answer, \S+; host \d, \d or \d states no wait`},
+		{"one of them is down", quorumRead + "faults: [{kind: power-loss, hosts: 2, begin: 4s, end: 5100ms, lasting: true}]",
+			"availability", silentBeacons, `^$`, `host \d or \d states no wait .* held up by host \d being down`},
+		{"silent worker", privateTask, "steps", drops(wire.ClassTask, "result", 0), `^$`, `its message assign \[worker-answer, \S+; host \d states no wait`},
+		{"no worker", strings.Replace(privateTask, "on: true", "on: false", 1), "steps", correct,
+			`^the request run_task is held up for about \S+ s: host \d knows no further worker that is willing and entitled$`, `\[no-worker, `},
+		{"lost devices", strings.Replace(privateTask, "quorum: 1", "quorum: 1, deadline: 5s", 1) + "faults: [{kind: gpu-loss, groups: [bob], begin: 5s}]", "steps", correct,
+			`by the fault gpu-loss on host \d: host \d backs off from host \d, whose job has failed$`, `\[job-failed, `},
 		{"partition", quorumWrite + "faults: [{kind: partition, groups: [bob], begin: 5900ms, lasting: true}]", "steps", correct,
-			`for \S+ s, the quorum write does not reach host \d, held up by the fault partition; no answer`, "sends no answer"},
+			`by the fault partition: host \d dials host \d, \d or \d$`, `\[beacon-answer since 6\.0`},
 		{"beacons down", quorumWrite + "faults: [{kind: power-loss, groups: [beacons], begin: 4s, end: 5100ms, lasting: true}]", "steps", correct,
-			`held up by host \d being down; no answer`, "sends no answer"},
+			`by host \d, \d or \d being down: `, `\[redial, `},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := reportOf(t, planOf(t, c.plan), Options{Checker: c.checker, Set: c.mutant.settings()})
 			requireMatch(t, r.Cause, c.cause)
-			if strings.Contains(r.Cause, c.not) || strings.Contains(r.Text(), "create_channel") {
-				t.Errorf("the cause has %q, or the story has another request", c.not)
+			requireMatch(t, r.Text(), c.waits)
+			if strings.Contains(r.Text(), "create_channel") {
+				t.Error("the story has another request")
 			}
 		})
 	}

@@ -54,7 +54,7 @@ func (w *storyBuilder) addMissedOperation() {
 	}
 	host := w.s.requestHost
 	if w.wrong == w.view.step {
-		text := "shows a view that does not reflect " + w.opName(0)
+		text := "shows a view whose wrong part depends on " + w.opName(0)
 		w.lines = slices.DeleteFunc(w.lines, func(l Line) bool { return l.step == w.wrong && l.order == 3 })
 		w.add(Line{At: w.view.at, Host: host, Text: text, Wrong: true, step: w.wrong, order: 3})
 		return
@@ -62,6 +62,21 @@ func (w *storyBuilder) addMissedOperation() {
 	w.missing = true
 	text := fmt.Sprintf("has applied %s, and shows no view that reflects it", w.opName(0))
 	w.add(Line{At: w.stepAt(), Host: host, Text: text, Wrong: true, Lacks: true, step: w.wrong, order: 4})
+}
+
+// addChangesSinceView adds the last operations that the host applied between its last view and the violation, and reports whether there
+// are any. That view may have been right in its time, so it is not marked then.
+func (w *storyBuilder) addChangesSinceView() bool {
+	since := slices.DeleteFunc(slices.Clone(w.t.applied), func(a appliedOp) bool {
+		return a.step <= w.view.step || w.t.hostOf(a.step) != w.s.requestHost || w.t.timeOf(a.step) > w.s.at
+	})
+	for _, a := range latest(since) {
+		if o := w.t.operation(a.id, w.x.view); o != nil {
+			w.addOrigin(o)
+			w.addCause(Line{At: w.t.timeOf(a.step), Host: w.s.requestHost, Text: "applies " + nameOf(o) + ", and shows no further view", step: a.step, order: 1})
+		}
+	}
+	return len(since) > 0
 }
 
 // isDenied reports whether the subject's request was denied.

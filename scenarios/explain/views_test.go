@@ -54,9 +54,9 @@ func TestWrongViews(t *testing.T) {
 	}{
 		{"a write", false, []string{"{by: bob, do: view_documents}", "{by: ann, do: create_document, with: {title: Minutes}}", other, "{by: bob, do: view_documents}"},
 			`want 1 item with \{.*"Minutes".*client request create_document \{title: "Minutes"\}.* applies it .*` +
-				`shows a view that does not reflect operation \w+ \(create_document\) <- the first wrong step`},
+				`shows a view whose wrong part depends on operation \w+ \(create_document\) <- the first wrong step`},
 		{"a revocation", false, []string{"{by: bob, do: view_hub}", "{by: ann, do: revoke, with: {who: bob}}", other, "{by: bob, do: view_hub}"},
-			`client request revoke \{who: \[the user of host \d\]\}.* does not reflect operation \w+ \(rights.revoke\) <- the first wrong step`},
+			`client request revoke \{who: \[the user of host \d\]\}.* whose wrong part depends on operation \w+ \(rights.revoke\) <- the first wrong step`},
 		{"a subscription", true, []string{"{by: bob, do: view_documents, with: {subscribe: true}}", "{by: ann, do: create_document, with: {title: Minutes}}", other},
 			`has applied operation \w+ \(create_document\), and shows no view that reflects it <- the first thing missing`},
 		{"a change of user", false, []string{"{by: ann, do: send_message, with: {channel: $hall, text: hi, mentions: [bob]}}", "{by: bob, do: view_hub}",

@@ -62,6 +62,7 @@ func (x *explainer) findWrongStep(r *Report, s *subject, t *trace) (int32, error
 		at := time.Duration(v.At)
 		if at < s.at {
 			s2 := subjectOf(v)
+			s2.facts = factsOf(o.Result, v)
 			s2.resolve(t, x.view)
 			*s, r.narrowed, r.Verdict = *s2, true, *v
 		}

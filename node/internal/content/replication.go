@@ -121,7 +121,9 @@ func (s *Store) spread(it *item) {
 		}
 	}
 	delay := min(timing.Retry<<min(it.rounds/4, 8), maxOfferDelay)
-	if sent && !s.hasSoleRecipient(it) {
+	// Waiting for a sole recipient is no round. Having none is, or a leaf would never turn to the peers that are no neighbours.
+	lacksRecipient := len(peers) == 0 && !s.isCutOff()
+	if sent && (!s.hasSoleRecipient(it) || lacksRecipient) {
 		it.rounds++
 	}
 	it.offerAt = now + delay

@@ -175,12 +175,17 @@ func (d *Checker) sourcePauses(p *trackedOp, w *receiptSource, now time.Duration
 }
 
 // timeToRepeat returns when an author repeats a request that got no answer. It is not told of a refusal. If round trips take
-// seconds, it cannot tell that from a queue, and may wait as long as for a request that is still under way.
+// seconds, it cannot tell that from a queue, and may wait as long as for a request that is still under way. A leaf spares the link
+// that its user has declared slow.
 func (d *Checker) timeToRepeat(author sim.HostID) time.Duration {
-	if d.History.Conns.Stalls.HasDistantPeer(author) {
-		return d.History.Truth.Node.LongestWait
+	switch t := d.History.Truth; {
+	case d.History.Conns.Stalls.HasDistantPeer(author):
+		return t.Node.LongestWait
+	case t.Host(author).Leaf:
+		return t.Node.LongestSilence
+	default:
+		return t.Node.Retry
 	}
-	return d.History.Truth.Node.Retry
 }
 
 // diskQueue records when a host's commits took longer than a strict one does, because they waited for others.

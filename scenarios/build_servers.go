@@ -69,6 +69,7 @@ func (b *builder) addSignalingTruth(t *checkers.Truth) {
 	}
 	for _, r := range b.webRTC.Relays {
 		t.Signals.Relays = append(t.Signals.Relays, r.Host)
+		t.Signals.LimitsCircuits = t.Signals.LimitsCircuits || r.Time > 0 || r.Bytes > 0
 	}
 	for _, a := range b.signaling.Services {
 		t.Signals.Services = append(t.Signals.Services, sim.HostOf(a))

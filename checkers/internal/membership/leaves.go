@@ -1,8 +1,11 @@
 package membership
 
 import (
+	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -23,6 +26,21 @@ func (o *Overlay) onLeafChange(e *sim.Event, h *hostState, isLeaf bool) {
 // hasLeafChanged reports whether the views may still be adapting to a host that has left or rejoined the mesh.
 func (o *Overlay) hasLeafChanged(at time.Duration) bool {
 	return o.leafChangedAt != 0 && at < o.leafChangedAt+o.repairTime()
+}
+
+// leavesAmongByzantine returns the leaves of a space that have a connection to a Byzantine replica. A leaf keeps fewer bridges than an
+// invitation needs anchors to be sure of an honest one, so all may be Byzantine until their turns end. The property
+// delivery/leaf-catches-up bounds for how long that keeps news from it.
+func (o *Overlay) leavesAmongByzantine(space decode.Key) (leaves []sim.HostID) {
+	replicates := func(h sim.HostID) bool { return slices.Contains(o.truth.Host(h).Spaces, [32]byte(space)) }
+	isByzantine := func(c *model.Conn) bool { return !o.truth.Host(c.Peer).Honest && replicates(c.Peer) }
+	for i := range o.hosts {
+		h := sim.HostID(i)
+		if o.hosts[h].isLeaf && replicates(h) && slices.ContainsFunc(o.conns.AllOpen(h), isByzantine) {
+			leaves = append(leaves, h)
+		}
+	}
+	return leaves
 }
 
 // checkLeafStay checks that a host has not been a leaf for too long, unless its user has chosen that.

@@ -31,6 +31,7 @@ type Overlay struct {
 	changes        int           // of active views
 	leafStays      int           // how often a host has become a leaf
 	leafChangedAt  time.Duration // when one last did, or rejoined the mesh
+	closedAt       time.Duration // when a relay with limits may last have ended a connection of an honest host
 	removals       int           // from active views, since the last sample
 	settledSamples int           // samples at which all hosts had to be connected
 	anchorsOnly    int           // the most hosts that the views alone left disconnected at one of those samples
@@ -98,6 +99,11 @@ func (o *Overlay) Observe(e *sim.Event) {
 	case sim.OnNote:
 		if o.truth.Host(e.Host).Honest {
 			o.onNote(e, h, e.Effect.(*step.Note))
+		}
+	case sim.OnConnDown:
+		isClosed := e.Input.(*step.ConnDown).Reason == step.Closed
+		if isClosed && o.truth.Signals.LimitsCircuits && o.truth.Host(e.Host).Honest {
+			o.closedAt = e.Key.At
 		}
 	case sim.OnBoot:
 		*h = hostState{up: true, hasViews: truth.Speaks(o.truth.Host(e.Host), 3, e.Life)}

@@ -96,9 +96,17 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	if usesAnyConn {
 		size, inside, outside = o.topology(space, true).largestComponent()
 	}
+	var leftOut []sim.HostID
 	if cutOff := o.truth.CutOffByDistance(space); outside != 0 && len(cutOff) > 0 {
 		o.props.connectivity.Skip(truth.SkipTooFar)
-		rest := o.topology(space, usesAnyConn).without(cutOff)
+		leftOut = cutOff
+	}
+	if leaves := o.leavesAmongByzantine(space); outside != 0 && len(leaves) > 0 {
+		o.props.connectivity.Skip("leaf with Byzantine bridges")
+		leftOut = slices.Concat(leftOut, leaves)
+	}
+	if len(leftOut) > 0 {
+		rest := o.topology(space, usesAnyConn).without(leftOut)
 		hosts = len(rest.hosts)
 		size, inside, outside = rest.largestComponent()
 	}
@@ -107,6 +115,8 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 		p.Check()
 	case o.truth.CountRetired(space, at, at) > 0: // the path may lead through one
 		p.Skip(truth.SkipRetired)
+	case o.closedAt != 0 && at < o.closedAt+o.truth.Net.DialMax+truth.ConnectTime(o.truth.Truth):
+		p.Skip("a relay may have just ended a connection")
 	case hosts-size <= o.truth.Exposed: // the eclipse checker covers these
 		p.Skip("hosts with only Byzantine anchors")
 	default:

@@ -11,6 +11,7 @@ import (
 type SignalFigures struct {
 	Services, Relays     []sim.HostID
 	Lying                []sim.HostID  // the Byzantine services
+	LimitsCircuits       bool          // a relay ends connections after some time or some bytes
 	RedialMin, RedialMax time.Duration // a node redials after half to all of a back-off that doubles within these limits
 	Renewal              time.Duration // a node renews its registration this often
 	Lease                time.Duration // a service keeps a silent client this long

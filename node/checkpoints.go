@@ -34,6 +34,9 @@ type checkpointedSpace struct {
 	user     op.Key          // who was signed in when the awaited writes were last examined
 	stallsAt time.Duration   // unless a checkpoint comes first; 0 while all is final
 	awaited  []awaitedWrite
+
+	awaitsKeys bool // one of them is covered, but the node cannot read all that decides it
+	entries    int  // at the end of the last step
 }
 
 // bootCheckpoints must follow the creation of the beacon.
@@ -160,13 +163,15 @@ func (n *Node) wakeCheckpointsAt(t time.Duration) {
 // followCheckpoints answers the writes that a new checkpoint covers, and notes how long the others have waited.
 func (n *Node) followCheckpoints(s *checkpointedSpace) {
 	latest := s.index.Now().Latest
-	if latest != s.latest {
+	switch {
+	case latest != s.latest:
 		s.latest = latest
 		s.stallsAt = 0
 		n.answerFinal(s)
-	} else if len(s.awaited) > 0 && s.user != n.keys.Identity() {
+	case len(s.awaited) > 0 && s.user != n.keys.Identity(), s.awaitsKeys && s.entries != s.log.Count():
 		n.answerFinal(s)
 	}
+	s.entries = s.log.Count()
 	if s.stallsAt == 0 && s.index.HasOpen() {
 		s.stallsAt = n.now.Mono + timing.CheckpointStall
 	}

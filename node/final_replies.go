@@ -94,9 +94,14 @@ type finalReply struct {
 // answerFinal tells the clients the verdicts of the awaited writes that a checkpoint covers.
 func (n *Node) answerFinal(s *checkpointedSpace) {
 	s.user = n.keys.Identity()
+	s.awaitsKeys = false
 	s.awaited = slices.DeleteFunc(s.awaited, func(w awaitedWrite) bool {
 		p := s.finalizing(w.entry)
 		if p == nil {
+			return false
+		}
+		if n.mayLearnOtherwise(s, w.entry, p) {
+			s.awaitsKeys = true
 			return false
 		}
 		status := step.Final
@@ -108,6 +113,29 @@ func (n *Node) answerFinal(s *checkpointedSpace) {
 		n.reply(w.request, status, finalReply{w.named, p.Height})
 		return true
 	})
+}
+
+// mayLearnOtherwise reports whether the verdict on an entry may change when the node gets a key.
+//
+// A checkpoint fixes a verdict only for those who can read what it covers. The changes of a room's members are sealed like any
+// write, so a removal can be final at the other members while this node still takes its user for a member.
+func (n *Node) mayLearnOtherwise(s *checkpointedSpace, entry uint32, p *finality.Point) bool {
+	if !module.Sealed(s.log) || n.rights.IsVoid(s.log, entry) {
+		return false
+	}
+	deciders := n.enforcers[s.log].Deciders(entry)
+	if len(deciders) == 0 {
+		return false
+	}
+	for unread := range n.keyring(s.log).Unread(n.out) {
+		switch {
+		case s.index.CoveringUnder(p, unread) == nil:
+		case !slices.Contains(deciders, *s.log.User(s.log.Entry(unread))):
+		case !s.log.Before(entry, unread):
+			return true
+		}
+	}
+	return false
 }
 
 // isHiddenFromUser reports whether an entry is another user's, and the signed-in user cannot decrypt it.

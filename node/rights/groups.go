@@ -135,6 +135,9 @@ func (g *Groups) Of(id op.Element) *Group {
 	return g.byID[id]
 }
 
+// Users returns all that the group's events name, in an order that is specific to this node. The caller must not modify them.
+func (x *Group) Users() []op.Key { return x.users }
+
 // Revision returns a number that changes whenever an answer about a group may have changed, unless the space's Roster says so.
 func (g *Groups) Revision() uint64 {
 	if g == nil {

@@ -164,3 +164,29 @@ func (f *Enforcer) BarsDraft(d *op.Draft, user op.Key) bool {
 	c := roomCheck{roomState: &f.rooms, Write: w, facts: draftFacts{Enforcer: f, user: user}, isDraft: true}
 	return slices.ContainsFunc(d.Mutations, func(m op.Mutation) bool { return c.isBarredFrom(c.channelOf(&m)) })
 }
+
+// Deciders returns the users whose changes of rooms can decide whether an entry has effect. Whoever is not among them can gain a
+// say only through a change by one of them.
+func (f *Enforcer) Deciders(index uint32) (users []op.Key) {
+	w, applies := f.write(index)
+	if !applies {
+		return nil
+	}
+	c := roomCheck{roomState: &f.rooms, Write: w, facts: draftFacts{Enforcer: f}}
+	rooms := []*rights.Group{c.groups.Of(op.Element(f.space.Plain.Op(index).Scope))}
+	for i := range w.Mutations {
+		m := &w.Mutations[i]
+		channel := c.channelOf(m)
+		rooms = append(rooms, c.groups.Of(m.Element), c.groups.Of(m.To))
+		rooms = append(rooms, c.ofChannel[channel]...)
+		if creation, known := c.facts.Lookup(channel.Op()); known { // who may have given it a room that the node cannot read
+			users = append(users, *creation.Author)
+		}
+	}
+	for _, room := range rooms {
+		if room != nil {
+			users = append(users, room.Users()...)
+		}
+	}
+	return users
+}

@@ -27,7 +27,7 @@ const MaxFileLimit = content.MaxLargeSize
 func (n *Node) bootContent() {
 	n.content = content.New(content.Config{
 		Host: contentHost{host{n}}, Receipts: n.cfg.Receipts, Beacon: n.cfg.Replication.Beacon != 0, Limits: content.Limits(n.cfg.Files),
-		Tasks: &n.tasks, Interner: n.cfg.Store,
+		Lowered: n.limits, Tasks: &n.tasks, Interner: n.cfg.Store,
 	})
 }
 

@@ -8,7 +8,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/chat"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/editor"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/ingestion"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
+	"github.com/lifegraph-os/lgos-sim/node/internal/apps/messenger"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/trash"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
@@ -323,7 +325,10 @@ func (h host) Retyping(s *kit.Space, document op.Element, runs map[op.ID][]*op.P
 	return editor.Retyping(s, document, runs)
 }
 
-// Reattachment implements trash.Host.
-func (h host) Reattachment(s *kit.Space, attachment op.Element) []op.Draft {
-	return chat.Reattachment(s, h.n.content, attachment)
+// Republication implements trash.Host. Each application answers only for its own types.
+func (h host) Republication(s *kit.Space, vertex op.Element) []op.Draft {
+	if s.Creator(vertex) != s.Me {
+		return nil
+	}
+	return slices.Concat(chat.Reattachment(s, vertex), messenger.Reoffer(s, vertex), ingestion.ImagesAgain(s, vertex))
 }

@@ -110,7 +110,7 @@ func (c *Checker) traceOrigin(o *model.Operation) (r *model.Request, invented st
 	if c.History.RequestOf(o) == nil && rewritesRestoredText(o) {
 		return nil, "" // a restorer's duty
 	}
-	if c.History.RequestOf(o) == nil && (replacesRestoredAttachment(o) || c.recallsOwnDevices(o) || c.restoresModuleOfLesson(o)) {
+	if c.History.RequestOf(o) == nil && (republishesRestoredFile(o) || c.recallsOwnDevices(o) || c.restoresModuleOfLesson(o)) {
 		return nil, "" // see unasked_operations.go
 	}
 	if c.describe(o.Kind).ByService && c.History.Truth.Host(o.Host).Service && c.History.RequestOf(o) == nil {

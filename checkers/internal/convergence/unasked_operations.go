@@ -1,7 +1,6 @@
 package convergence
 
 import (
-	"bytes"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/apps"
@@ -11,32 +10,13 @@ import (
 
 // Each function here recognizes an operation that an honest node signs without a request of its own.
 
-// replacesRestoredAttachment reports whether an operation deletes an attachment of its user that was scheduled for erasure, and
-// adds one with the same hash. That user must have restored something.
-func replacesRestoredAttachment(o *model.Operation) bool {
+// republishesRestoredFile reports whether an operation gives a new key to a file, an attachment or an image of its user that was
+// scheduled for erasure. That user must have restored something.
+func republishesRestoredFile(o *model.Operation) bool {
 	isRestoration := func(x *model.Operation) bool {
 		return x.Kind == model.RestoreKind && x.User == o.User && x.Header.Clock < o.Header.Clock
 	}
-	if o.Kind != "add_attachment" || len(o.Changes()) == 0 || !slices.ContainsFunc(o.Space.Ops, isRestoration) {
-		return false
-	}
-	deletion := o.Changes()[len(o.Changes())-1]
-	isOriginal := func(x *model.Operation) bool {
-		isDeleted := deletion.Code == model.DeleteElement && deletion.Element == model.ElementOf(x, 0)
-		isAlike := x.Kind == o.Kind && x.User == o.User
-		return isDeleted && isAlike && x.Schedules() != nil && bytes.Equal(hashIn(x), hashIn(o))
-	}
-	return slices.ContainsFunc(o.Space.Ops, isOriginal)
-}
-
-// hashIn returns the encoded hash of the attachment that an operation adds, or nil.
-func hashIn(o *model.Operation) []byte {
-	for _, c := range o.Changes() {
-		if c.Code == model.SetRegister && c.Name == "hash" {
-			return c.Value
-		}
-	}
-	return nil
+	return slices.ContainsFunc(o.Space.Ops, isRestoration) && slices.ContainsFunc(o.Space.Ops, o.Republishes)
 }
 
 // recallsOwnDevices reports whether an operation recalls only linked devices of a user who has asked its host to leave.

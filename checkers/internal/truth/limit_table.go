@@ -67,6 +67,7 @@ const (
 	Ingestions
 	FetchedFiles
 	FetchRequests
+	UserContent
 
 	PageItems
 	TitleLength
@@ -163,6 +164,7 @@ func limitRows() [limitCount]limitRow {
 		Ingestions:    {"ingestion.open", 16, 2, 128},
 		FetchedFiles:  {"content.fetched", 4, 1, 32},
 		FetchRequests: {"content.fetches", 64, 8, 1024},
+		UserContent:   {"content.per-user", 64 << 20, 16 << 20, 1 << 30},
 
 		PageItems:      {"views.page", 50, 10, 200},
 		TitleLength:    {"views.title", 80, 20, 400},

@@ -20,6 +20,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -37,7 +38,6 @@ const (
 	ChunkSize = 16 << 10
 	MaxSize   = 8 << 20 // the hashes of its chunks fit in one frame
 
-	authorQuota = 64 << 20 // of one user's content in one space, on its own node and on each that keeps it
 	beaconQuota = 1 << 30  // of all that a beacon keeps
 	peerQuota   = 64 << 20 // of all that another node keeps for others
 	cacheQuota  = 16 << 20 // of copies that were only fetched; the least recently used go first
@@ -96,6 +96,7 @@ type Config struct {
 	Receipts int  // w: in a space without beacons, content is durable on this many other hosts
 	Beacon   bool // the node is a beacon
 	Limits   Limits
+	Lowered  *limits.Lowered // may be nil
 
 	Tasks    OperandUser // may be nil, if the store gets no operands
 	Interner *op.Store   // may be nil
@@ -202,7 +203,7 @@ type Usage struct {
 	Own       int `cbor:"own"`       // that users added on this node
 	Kept      int `cbor:"kept"`      // for other hosts, or because a user asked for it
 	Cached    int `cbor:"cached"`    // that was only fetched
-	Released  int `cbor:"released"`  // of deleted files, until its retention ends or the room is needed
+	Released  int `cbor:"released"`  // of deleted files, until their retention ends
 	Undurable int `cbor:"undurable"` // not bytes: the pieces that lack receipts, of own content and of a beacon's
 }
 

@@ -268,7 +268,7 @@ func (s *Store) makeRoom(size int, isOwn bool) bool {
 
 // withinQuota reports whether content fits in a quota beside the items that count against it, if need be at the cost of
 // the released ones that yield.
-func (s *Store) withinQuota(size, quota int, counts, yields func(*item) bool) bool {
+func (s *Store) withinQuota(size int, allows func(total int) bool, counts, yields func(*item) bool) bool {
 	live, released := max(size, ChunkSize), 0
 	for _, it := range s.all {
 		switch {
@@ -279,8 +279,11 @@ func (s *Store) withinQuota(size, quota int, counts, yields func(*item) bool) bo
 			live += it.weight()
 		}
 	}
-	if live <= quota && live+released > quota {
+	if !allows(live) {
+		return false
+	}
+	if !allows(live + released) {
 		s.purgeReleased(func(it *item) bool { return counts(it) && yields(it) })
 	}
-	return live <= quota
+	return true
 }

@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 )
 
@@ -20,7 +21,7 @@ const (
 // Limits are an operator's limits on content, in bytes. Zero stands for the limit of release 5.
 type Limits struct {
 	File    int64 // of one file that a user adds on this node, up to MaxLargeSize
-	PerUser int64 // see authorQuota
+	PerUser int64 // see limits.UserContent
 	Kept    int64 // see beaconQuota
 }
 
@@ -29,7 +30,18 @@ func orDefault(limit int64, fallback int) int {
 	return cmp.Or(int(min(limit, math.MaxInt/2)), fallback)
 }
 
-func (l Limits) perUser() int { return orDefault(l.PerUser, authorQuota) }
+// perUser returns the limit of one user's content in one space.
+func (s *Store) perUser() int {
+	return orDefault(s.Limits.PerUser, s.Lowered.Of(limits.UserContentLimit))
+}
+
+// allowsUser reports whether some bytes are within that.
+func (s *Store) allowsUser(total int) bool {
+	if s.Limits.PerUser == 0 {
+		return s.Lowered.Allows(limits.UserContentLimit, total)
+	}
+	return total <= s.perUser()
+}
 
 // cache has room for two of the largest files, so that one can be kept after it was fetched.
 func (l Limits) cache() int { return max(cacheQuota, 2*int(min(l.File, MaxLargeSize))) }

@@ -17,12 +17,14 @@ import (
 // or one to which the draft relates it.
 func (s *Store) Publish(log *journal.Log, d *op.Draft, data []byte) error {
 	user := s.Host.Identity()
-	byUser := func(it *item) bool { return it.log == log && it.Author == user }
-	if !s.withinQuota(len(data), s.Limits.perUser(), byUser, s.yieldsToAuthor) {
-		return step.DenyLimit.Errorf("your files in this space would exceed %d MiB: delete some", s.Limits.perUser()>>20)
+	byUser := func(it *item) bool { // a rewrite comes before the purge of the copy that it replaces
+		return it.log == log && it.Author == user && !s.isErased(it)
+	}
+	if !s.withinQuota(len(data), s.allowsUser, byUser, s.yieldsToAuthor) {
+		return step.DenyLimit.Errorf("your files in this space would exceed %.4g MiB: %s", float64(s.perUser())/(1<<20), adviceOnRoom(log))
 	}
 	if !s.makeRoom(len(data), true) {
-		return errNoRoom(len(data))
+		return errNoRoom(log, len(data))
 	}
 	s.keysMade++
 	s.Host.Effects().Cost += op.HashCost(len(data))
@@ -42,8 +44,8 @@ func (s *Store) Remember(log *journal.Log, d *op.Draft, ref Ref, data []byte) {
 	d.Enclosure = s.encrypt(log, ref, data)
 }
 
-func errNoRoom(size int) error {
-	return step.DenyStorage.Errorf("the file's %d bytes do not fit in this node's storage budget: delete some files, or free disk space", size)
+func errNoRoom(log *journal.Log, size int) error {
+	return step.DenyStorage.Errorf("the file's %d bytes do not fit in this node's storage budget: %s, or free disk space", size, adviceOnRoom(log))
 }
 
 // hints returns where readers should look first for new content. They know the beacons anyway.
@@ -113,7 +115,7 @@ func (s *Store) Keep(log *journal.Log, d *op.Draft, id op.ID, ref Ref) error {
 		return nil
 	}
 	if !it.stored && !s.makeRoom(it.Claim.size(), true) {
-		return errNoRoom(it.Claim.size())
+		return errNoRoom(log, it.Claim.size())
 	}
 	d.Enclosure = &announcement{store: s, item: it, blocks: it.blocks}
 	return nil

@@ -95,7 +95,7 @@ func (s *Store) review(it *item, views voidViews) {
 	it.seenLive = it.seenLive || visible && !deleted
 	entry, known := it.log.Get(it.op)
 	void := known && it.Pins&own == 0 && s.Host.Rights().IsVoid(it.log, entry.Index) // its author's copy may be needed again
-	erased := known && s.isErased(it.log, entry.Op)
+	erased := s.isErased(it)
 	isNoticed := it.Notice.releases() && !isWaiting
 	s.setReleased(it, deleted || void || erased || isNoticed)
 	s.reportStranded(it)
@@ -130,9 +130,13 @@ func (s *Store) review(it *item, views voidViews) {
 	}
 }
 
-// isErased reports whether the key of an operation's content is erased. That is its last payload.
-func (s *Store) isErased(log *journal.Log, o *op.Operation) bool {
-	return len(o.Payloads) > 0 && s.Host.Rights().IsErased(log, op.PayloadOf(o.ID, len(o.Payloads)-1))
+// isErased reports whether the key of an item is erased. That is the last payload of its operation.
+func (s *Store) isErased(it *item) bool {
+	entry, known := it.log.Get(it.op)
+	if !known || len(entry.Op.Payloads) == 0 {
+		return false
+	}
+	return s.Host.Rights().IsErased(it.log, op.PayloadOf(it.op, len(entry.Op.Payloads)-1))
 }
 
 // setReleased begins or ends an item's retention. That continues across a restart by the wall clock.

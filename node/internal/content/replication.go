@@ -369,7 +369,8 @@ func (s *Store) promise(it *item, c claim, author op.Key, returned bool) bool {
 	byAuthor := func(x *item) bool { return x.Pins&promised != 0 && x.log == it.log && x.Author == author }
 	byAnyone := func(x *item) bool { return x.Pins&promised != 0 }
 	yields := func(x *item) bool { return !it.released && s.yieldsToAuthor(x) } // deleted files do not displace each other
-	if !s.withinQuota(c.size(), s.Limits.perUser(), byAuthor, yields) || !s.withinQuota(c.size(), total, byAnyone, s.isSpare) {
+	allowsAll := func(size int) bool { return size <= total }
+	if !s.withinQuota(c.size(), s.allowsUser, byAuthor, yields) || !s.withinQuota(c.size(), allowsAll, byAnyone, s.isSpare) {
 		return false
 	}
 	if !it.stored && !s.makeRoom(c.size(), false) {

@@ -75,8 +75,9 @@ func (s *Store) heightOf(log *journal.Log, id op.ID) uint64 {
 	return checkpoints.Covering(i).Height
 }
 
-// isRestorable reports whether a deletion is still in the trash. All holders go by its checkpoint's time, so that they do not
-// return content to each other when their own retentions end.
+// isRestorable reports whether a deletion is still in the trash. Like the trash, it goes by the times of checkpoints alone: an
+// idle or stalled space offers a deletion for longer than its retention. All holders then also agree, and do not return content to
+// each other when their own retentions end.
 func (s *Store) isRestorable(log *journal.Log, deletion op.ID) bool {
 	entry, known := log.Number(deletion)
 	if !known || !hasTrash(log) || log.Inherited(entry) {
@@ -85,8 +86,9 @@ func (s *Store) isRestorable(log *journal.Log, deletion op.ID) bool {
 	if s.heightOf(log, deletion) == notFinal {
 		return true
 	}
-	finalAt := s.Host.Rights().Checkpoints(log).Covering(entry).TimeMS
-	return (s.Host.Wall() - log.Charter().Retention()).Milliseconds() < finalAt
+	checkpoints := s.Host.Rights().Checkpoints(log)
+	end := checkpoints.Covering(entry).TimeMS + log.Charter().Retention().Milliseconds()
+	return checkpoints.Now().Latest.TimeMS < end
 }
 
 // keepsTrash reports whether the node replicates a released item as if it were live. Beacons do, so that the trash follows a move,
@@ -96,7 +98,7 @@ func (s *Store) keepsTrash(it *item) bool { return s.Beacon && it.inTrash && has
 // retentionLeft returns for how long a released item must still be kept. While that is open, it returns when to ask again.
 func (s *Store) retentionLeft(it *item, cause op.ID) time.Duration {
 	now := s.Host.Now()
-	if it.inTrash && !hasCheckpoints(it.log) { // nothing leaves that trash, so it stays until its room is needed
+	if it.inTrash && !hasCheckpoints(it.log) { // nothing leaves that trash
 		return retention
 	}
 	if !hasCheckpoints(it.log) {
@@ -124,12 +126,39 @@ func (s *Store) retentionLeft(it *item, cause op.ID) time.Duration {
 		it.finalSince = now - elapsed
 		it.doubtedUntil = 0
 	}
-	return min(it.finalSince+it.log.Charter().Retention()-now, retention) // distant timers would pile up
+	left := it.finalSince + it.log.Charter().Retention() - now
+	if left <= 0 && it.inTrash { // the checkpoint that ends this is a change of the space
+		return retention
+	}
+	return min(left, retention) // distant timers would pile up
 }
 
-// isSpare reports whether released content may go before its retention ends, if its room is needed. In a space with
-// checkpoints, restorations rely on the beacons.
-func (s *Store) isSpare(it *item) bool { return it.released && !(s.Beacon && hasCheckpoints(it.log)) }
+// isSpare reports whether released content may go before its retention ends, if its room is needed.
+//
+// What the trash offers is not spare on its author's node or on a keeper. No host can tell whether another copy will last, and a
+// restoration would then succeed without its file. New content is refused instead, so the user decides what goes.
+func (s *Store) isSpare(it *item) bool {
+	switch {
+	case !it.released:
+		return false
+	case it.inTrash:
+		return it.Pins&(own|promised) == 0
+	}
+	return !(s.Beacon && hasCheckpoints(it.log)) // an invalidated write may regain its effect
+}
 
 // yieldsToAuthor reports whether released content makes way for new content of its own author, whose quota is full.
-func (s *Store) yieldsToAuthor(it *item) bool { return s.isSpare(it) || it.released && it.final }
+func (s *Store) yieldsToAuthor(it *item) bool {
+	return s.isSpare(it) || it.released && it.final && !it.inTrash
+}
+
+// adviceOnRoom says how a user makes room for new content in a space.
+func adviceOnRoom(log *journal.Log) string {
+	switch {
+	case hasCheckpoints(log):
+		return "delete some files, and erase them in the trash"
+	case hasTrash(log):
+		return "use another space, since this one has no checkpoints and keeps deleted files for good"
+	}
+	return "delete some files"
+}

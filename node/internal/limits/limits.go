@@ -92,6 +92,8 @@ const (
 	Ingestions    = 16  // files that are being imported
 	FetchedFiles  = 4   // pieces of content that are being fetched
 	FetchRequests = 64  // requests that wait for them
+
+	UserContent = 64 << 20 // bytes of one user's files in one space, on its own node and on each that keeps them
 )
 
 // Views.
@@ -176,6 +178,7 @@ func All() map[string]int {
 		"ingestion.open":     Ingestions,
 		"content.fetched":    FetchedFiles,
 		"content.fetches":    FetchRequests,
+		"content.per-user":   UserContent,
 
 		"views.page":        PageItems,
 		"views.title":       TitleLength,

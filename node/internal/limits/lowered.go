@@ -17,6 +17,7 @@ const (
 	QueuedJobsLimit
 	SnapshotThresholdLimit
 	CompactionThresholdLimit
+	UserContentLimit
 
 	settableCount
 )
@@ -48,6 +49,8 @@ func (s Settable) declaration() (name string, value int) {
 		return "snapshot.threshold", SnapshotThreshold
 	case CompactionThresholdLimit:
 		return "compaction.threshold", CompactionThreshold
+	case UserContentLimit:
+		return "content.per-user", UserContent
 	}
 	panic("limits: not a settable limit")
 }

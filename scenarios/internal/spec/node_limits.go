@@ -13,18 +13,19 @@ import (
 // NodeLimits lowers limits of native nodes, so that a short run reaches them. Each may be from 1 to the build's own value, which
 // is the default. Compiled builds keep theirs, and no deadline is extended. A node emits the note "limit" when it first reaches one.
 type NodeLimits struct {
-	JournalWaiting         int `yaml:"journal_waiting,omitempty"`         // operations from one peer that wait for their parents
-	JournalRefused         int `yaml:"journal_refused,omitempty"`         // refusals that are remembered in one space
-	BroadcastAnnouncements int `yaml:"broadcast_announcements,omitempty"` // pending announcements from or for one peer
-	BroadcastLeaders       int `yaml:"broadcast_leaders,omitempty"`       // recent broadcasts that may shape the Plumtree tree
-	ReconcileWanted        int `yaml:"reconcile_wanted,omitempty"`        // operations that one peer may request at once
-	ReplicaDebts           int `yaml:"replica_debts,omitempty"`           // receipts that are owed on one connection
-	QuorumWrites           int `yaml:"quorum_writes,omitempty"`           // concurrent rounds of writes to a space's beacons
-	TasksKept              int `yaml:"tasks_kept,omitempty"`              // finished private tasks that a requester keeps
-	TasksBusyWorkers       int `yaml:"tasks_busy_workers,omitempty"`      // busy workers at which a requester starts no further task
-	TasksAssigned          int `yaml:"tasks_assigned,omitempty"`          // jobs of others that a worker queues
-	SnapshotThreshold      int `yaml:"snapshot_threshold,omitempty"`      // least operations between two snapshots, and least characters of a text in one
-	CompactionThreshold    int `yaml:"compaction_threshold,omitempty"`    // least records that a boot compacts
+	JournalWaiting         int `yaml:"journal_waiting,omitempty"`               // operations from one peer that wait for their parents
+	JournalRefused         int `yaml:"journal_refused,omitempty"`               // refusals that are remembered in one space
+	BroadcastAnnouncements int `yaml:"broadcast_announcements,omitempty"`       // pending announcements from or for one peer
+	BroadcastLeaders       int `yaml:"broadcast_leaders,omitempty"`             // recent broadcasts that may shape the Plumtree tree
+	ReconcileWanted        int `yaml:"reconcile_wanted,omitempty"`              // operations that one peer may request at once
+	ReplicaDebts           int `yaml:"replica_debts,omitempty"`                 // receipts that are owed on one connection
+	QuorumWrites           int `yaml:"quorum_writes,omitempty"`                 // concurrent rounds of writes to a space's beacons
+	TasksKept              int `yaml:"tasks_kept,omitempty"`                    // finished private tasks that a requester keeps
+	TasksBusyWorkers       int `yaml:"tasks_busy_workers,omitempty"`            // busy workers at which a requester starts no further task
+	TasksAssigned          int `yaml:"tasks_assigned,omitempty"`                // jobs of others that a worker queues
+	SnapshotThreshold      int `yaml:"snapshot_threshold,omitempty"`            // least operations between two snapshots, and least characters of a text in one
+	CompactionThreshold    int `yaml:"compaction_threshold,omitempty"`          // least records that a boot compacts
+	ContentPerUser         int `yaml:"content_per_user,omitempty" unit:"bytes"` // one user's files in one space, including those in the trash; each counts as at least 16 KiB
 }
 
 // LimitField is one field of a NodeLimits.
@@ -48,6 +49,7 @@ func LimitFields(l *NodeLimits) []LimitField {
 		{"tasks.assigned", &l.TasksAssigned},
 		{"snapshot.threshold", &l.SnapshotThreshold},
 		{"compaction.threshold", &l.CompactionThreshold},
+		{"content.per-user", &l.ContentPerUser},
 	}
 }
 

@@ -73,8 +73,8 @@ func describeAttachment(s *kit.Space, a kit.Args) error {
 
 // Reattachment returns the operation that replaces one of the user's attachments by a copy with a new key. It returns none if
 // the node lacks the data, or the room to store it again.
-func Reattachment(s *kit.Space, store *content.Store, attachment op.Element) []op.Draft {
-	if !showsAttachment(s, attachment) || s.Creator(attachment) != s.Me {
+func Reattachment(s *kit.Space, attachment op.Element) []op.Draft {
+	if !showsAttachment(s, attachment) {
 		return nil
 	}
 	message, _ := s.Target(attachment, attachedTo, messageType)
@@ -87,16 +87,8 @@ func Reattachment(s *kit.Space, store *content.Store, attachment op.Element) []o
 	d.Set(copied, "hash", hash)
 	d.Relate(copied, attachedTo, message)
 	d.Delete(attachment)
-	if ref, stored := s.Content(attachment); stored {
-		_, log := s.Log()
-		file, held := store.Held(log, attachment.Op(), ref)
-		if !held {
-			return nil
-		}
-		data := file.Verified(0, ref.Size, hash)
-		if data == nil || d.Publish(data) != nil {
-			return nil
-		}
+	if _, stored := s.Content(attachment); stored && !d.PublishAgain(attachment, hash) {
+		return nil
 	}
 	return []op.Draft{d.Draft}
 }

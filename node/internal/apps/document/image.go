@@ -25,3 +25,10 @@ func AddedImage(s *kit.Space, doc op.Element, hash []byte) (image op.Element, ok
 	}
 	return op.Element{}, false
 }
+
+// CreateImage adds the vertex of an image to an empty draft, whose content must then be that image.
+func CreateImage(d *kit.Draft, doc op.Element, hash []byte) {
+	image := d.Create(ImageType)
+	d.Set(image, ImageHash, hash)
+	d.Relate(image, ImageOf, doc)
+}

@@ -31,8 +31,6 @@ func addImage(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	if exists && s.Creator(newest) == s.Me { // another user's may only claim the hash
 		return step.DenyNoChange.Errorf("you have already added this image to the document")
 	}
-	image := d.Create(document.ImageType)
-	d.Set(image, document.ImageHash, hash[:])
-	d.Relate(image, document.ImageOf, doc)
+	document.CreateImage(d, doc, hash[:])
 	return d.Publish(a.Bytes("data"))
 }

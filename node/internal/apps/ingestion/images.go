@@ -51,14 +51,23 @@ type rangeReader interface {
 
 var errNoImage = errors.New("the document was imported without this image")
 
-// unpackImage returns the image with a hash, or nil if the content is malformed.
-func unpackImage(packed rangeReader, hash []byte) ([]byte, error) {
-	number := func(b []byte) int { return int(min(binary.BigEndian.Uint32(b), content.MaxSize+1)) }
+func number(b []byte) int { return int(min(binary.BigEndian.Uint32(b), content.MaxSize+1)) }
+
+// readTable returns the entries of packed images. ok is false if the content is too short to have their number.
+func readTable(packed rangeReader) (table []byte, ok bool) {
 	count := packed.Read(0, numberBytes)
 	if count == nil {
+		return nil, false
+	}
+	return packed.Read(numberBytes, number(count)*entryBytes), true
+}
+
+// unpackImage returns the image with a hash, or nil if the content is malformed.
+func unpackImage(packed rangeReader, hash []byte) ([]byte, error) {
+	table, ok := readTable(packed)
+	if !ok {
 		return nil, nil
 	}
-	table := packed.Read(numberBytes, number(count)*entryBytes)
 	offset := numberBytes + len(table)
 	for entry := range slices.Chunk(table, entryBytes) {
 		size := number(entry[sha256.Size:])
@@ -68,6 +77,35 @@ func unpackImage(packed rangeReader, hash []byte) ([]byte, error) {
 		offset = min(offset+size, content.MaxSize+1)
 	}
 	return nil, errNoImage
+}
+
+// ImagesAgain returns the operations that add an added image again, or those with which a document was imported, under new keys.
+// A document names an image by its hash, and the newest addition counts. It leaves out what the node lacks, or has no room for.
+func ImagesAgain(s *kit.Space, vertex op.Element) (drafts []op.Draft) {
+	switch s.TypeOf(vertex) {
+	case document.ImageType:
+		doc, _ := s.Target(vertex, document.ImageOf, document.DocumentType)
+		d, hash := s.NewDraft("add_image"), kit.Decode[[]byte](s, vertex, document.ImageHash)
+		document.CreateImage(d, doc, hash)
+		if d.PublishAgain(vertex, hash) {
+			drafts = append(drafts, d.Draft)
+		}
+	case document.DocumentType:
+		packed, held := s.HeldContent(vertex)
+		if !held {
+			return nil
+		}
+		table, _ := readTable(packed)
+		for entry := range slices.Chunk(table, entryBytes) {
+			d, hash := s.NewDraft("add_image"), entry[:sha256.Size]
+			document.CreateImage(d, vertex, hash)
+			data, _ := unpackImage(packed, hash) // the table has it
+			if data != nil && d.Publish(data) == nil {
+				drafts = append(drafts, d.Draft)
+			}
+		}
+	}
+	return drafts
 }
 
 // hashOf returns the SHA-256 in the address of an image, or nil.

@@ -20,6 +20,26 @@ func (s *Space) Content(e op.Element) (ref content.Ref, ok bool) {
 	return content.RefOf(created)
 }
 
+// HeldContent returns the content of a vertex, if this node has all of it.
+func (s *Space) HeldContent(e op.Element) (_ content.File, held bool) {
+	ref, stored := s.Content(e)
+	if !stored {
+		return content.File{}, false
+	}
+	return s.host.(content.Provider).Content().Held(s.log, e.Op(), ref)
+}
+
+// PublishAgain makes the content of a vertex that of the draft too, and reports whether it could. hash is the SHA-256 of the data.
+func (d *Draft) PublishAgain(e op.Element, hash []byte) bool {
+	file, held := d.space.HeldContent(e)
+	if !held {
+		return false
+	}
+	ref, _ := d.space.Content(e)
+	data := file.Verified(0, ref.Size, hash)
+	return data != nil && d.Publish(data) == nil
+}
+
 // CheckFile returns a denial if a file is larger than the node allows, given the request's limit in release 5.
 func (s *Space) CheckFile(data []byte, released int) error {
 	return s.host.(content.Provider).Content().CheckFile(s.log, len(data), released)

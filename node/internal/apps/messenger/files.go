@@ -97,12 +97,7 @@ func (m *media) offerFile(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	chargeBytes(2*len(data), m.host.Effects())
 	f := describe(data)
 
-	file := d.Create(fileType)
-	d.SetGiven(file, a, "name")
-	d.Set(file, "size", f.size)
-	d.Set(file, "hash", f.hash)
-	d.Set(file, "chunks", []byte(f.chunks))
-	d.Relate(file, inRoom, a.Element("room"))
+	file := createFile(d, a.Element("room"), a.Text("name"), &f)
 	announceCopy(d, file, device)
 	if s.Schema() >= content.Schema {
 		return d.Publish(data)
@@ -110,6 +105,41 @@ func (m *media) offerFile(s *kit.Space, a kit.Args, d *kit.Draft) error {
 	_, log := s.Log()
 	m.host.Content().Remember(log, &d.Draft, f.localRef(), data)
 	return nil
+}
+
+// Reoffer returns the operation that replaces one of the user's files by a copy with a new key. It returns none if the node lacks
+// the data, or the room to store it again.
+func Reoffer(s *kit.Space, file op.Element) []op.Draft {
+	r := readable(s, file, fileType)
+	if requireMember(s, r) != nil {
+		return nil
+	}
+	f := manifestOf(s, file)
+	if f == nil {
+		return nil
+	}
+	d := s.NewDraft("offer_file")
+	copied := createFile(d, r.room, s.Text(file, "name"), f)
+	for _, e := range children(s, file, copyOf, copyType) {
+		if device, isLive := deviceOf(s, e); isLive && e.Op() == file.Op() { // others' devices do not have the new ciphertext
+			announceCopy(d, copied, device)
+		}
+	}
+	d.Delete(file)
+	if !d.PublishAgain(file, f.hash[:]) {
+		return nil
+	}
+	return []op.Draft{d.Draft}
+}
+
+func createFile(d *kit.Draft, room op.Element, name string, f *manifest) op.Element {
+	file := d.Create(fileType)
+	d.Set(file, "name", name)
+	d.Set(file, "size", f.size)
+	d.Set(file, "hash", f.hash)
+	d.Set(file, "chunks", []byte(f.chunks))
+	d.Relate(file, inRoom, room)
+	return file
 }
 
 // fetchFile replies at once that the download runs, and later with its result.

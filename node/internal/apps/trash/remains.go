@@ -31,8 +31,9 @@ type Host interface {
 	LacksEffect(log *journal.Log, entry uint32) bool
 	// Retyping returns the edits that replace some characters of a live document's main line by copies; see editor.Retyping.
 	Retyping(s *kit.Space, document op.Element, runs map[op.ID][]*op.Payload) [][]op.TextEdit
-	// Reattachment returns the operation that replaces an attachment by a copy, or none; see chat.Reattachment.
-	Reattachment(s *kit.Space, attachment op.Element) []op.Draft
+	// Republication returns the operations that publish the content of one of the user's vertices again, under new keys. It returns
+	// none if the node lacks the data, or the room to store it again.
+	Republication(s *kit.Space, vertex op.Element) []op.Draft
 	// AuthorUnasked is Author without a request or replies.
 	AuthorUnasked(*journal.Log, op.Draft) error
 }

@@ -15,8 +15,8 @@ import (
 
 // A device may restore something in time, and stay offline until the beacons have erased its text. It then has the last copy, and
 // writes that again before it drops it. Such a rewrite has the kind of a restoration, so that no undo takes it for an edit. Only a
-// message's must be an edit. The domain rules deny the rewrite of what nobody may change, such as a comment. An attachment
-// cannot change either, so its author replaces it.
+// message's must be an edit. The domain rules deny the rewrite of what nobody may change, such as a comment. A file
+// cannot change either, so its author replaces it by a copy with a new key.
 
 // Rewrites returns the operations that save what a device has restored in time, among the newly erased payloads of some entries.
 // The log and the graph must still have those. isWanted can veto the copy of a register.
@@ -37,11 +37,13 @@ func (w *Sweeper) Rewrites(h Host, log *journal.Log, erased []uint32, device op.
 				runs[p.subject] = map[op.ID][]*op.Payload{}
 			}
 			runs[p.subject][p.op.ID] = append(runs[p.subject][p.op.ID], p.Payload)
-		case s.TypeOf(p.subject) == "Attachment":
-			isName := p.Hole == op.RegisterHole && p.op.Mutations[p.Mutation].Prop == "name"
-			if isName && isWanted(crdt.Write{Op: p.op, Index: p.Mutation}) {
-				drafts = append(drafts, h.Reattachment(s.Space, p.subject)...)
+		case isFile(s.TypeOf(p.subject)): // each has a hash, even an attachment without data
+			isHash := p.Hole == op.RegisterHole && p.op.Mutations[p.Mutation].Prop == "hash"
+			if isHash && isWanted(crdt.Write{Op: p.op, Index: p.Mutation}) {
+				drafts = append(drafts, h.Republication(s.Space, p.subject)...)
 			}
+		case p.Hole == op.ArgsHole: // the key of an imported document's images
+			drafts = append(drafts, h.Republication(s.Space, p.subject)...)
 		case p.Hole == op.RegisterHole && s.isCurrentValue(p) && isWanted(crdt.Write{Op: p.op, Index: p.Mutation}):
 			drafts = append(drafts, s.rewriteOfRegister(p))
 		}
@@ -52,6 +54,10 @@ func (w *Sweeper) Rewrites(h Host, log *journal.Log, erased []uint32, device op.
 		}
 	}
 	return drafts
+}
+
+func isFile(vertexType string) bool {
+	return vertexType == "Attachment" || vertexType == "SharedFile" || vertexType == document.ImageType
 }
 
 // restoredDocuments reads each document once.

@@ -18,6 +18,7 @@ import (
 
 // excusePlansDir has a folder for each checker of checkersWithExcusePlans, with a plan or a scenario NAME.yaml for each excuse.
 // An excuse without a file of its own has a line in the folder's shared.txt, with its id and a path under testdata.
+// The folders of other checkers have plans for some of their excuses.
 const excusePlansDir = "testdata/excuses"
 
 var checkersWithExcusePlans = []string{"compute", "convergence", "delivery", "policy"}
@@ -25,7 +26,12 @@ var checkersWithExcusePlans = []string{"compute", "convergence", "delivery", "po
 // excusePlans returns the file that needs each excuse.
 func excusePlans(t *testing.T) map[string]string {
 	plans := map[string]string{}
-	for _, checker := range checkersWithExcusePlans {
+	folders, err := os.ReadDir(excusePlansDir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, folder := range folders {
+		checker := folder.Name()
 		files, _ := filepath.Glob(filepath.Join(excusePlansDir, checker, "*.yaml"))
 		for _, file := range files {
 			plans[checker+"/"+strings.TrimSuffix(filepath.Base(file), ".yaml")] = file
@@ -50,10 +56,7 @@ func TestEachExcuseHasAPlan(t *testing.T) {
 	plans := excusePlans(t)
 	for _, e := range checkers.Excuses() {
 		checker, _, _ := strings.Cut(e.ID, "/")
-		if !slices.Contains(checkersWithExcusePlans, checker) {
-			continue
-		}
-		if _, err := os.Stat(plans[e.ID]); err != nil {
+		if _, err := os.Stat(plans[e.ID]); err != nil && slices.Contains(checkersWithExcusePlans, checker) {
 			t.Errorf("%s needs a plan that fails without it: add %s/%s.yaml", e.ID, excusePlansDir, e.ID)
 		}
 		delete(plans, e.ID)

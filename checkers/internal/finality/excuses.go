@@ -9,7 +9,7 @@ import (
 type excuses struct {
 	byzantine, wrongClocks, byzantineProposer, noQuorum, noUpgrade *report.Excuse
 	newBeacons, outsideCore, checkpointLost, withheld, otherUser   *report.Excuse
-	lockedOnLost                                                   *report.Excuse
+	lockedOnLost, keyMissing                                       *report.Excuse
 }
 
 func declareExcuses(t *report.Table) excuses {
@@ -25,5 +25,6 @@ func declareExcuses(t *report.Table) excuses {
 		checkpointLost:    t.Excuse("checkpoint-lost", "a checkpoint that may have erased it no longer counts"),
 		withheld:          t.Excuse("payload-withheld", "no honest host may ever have had it from its author"),
 		otherUser:         t.Excuse("other-user", "it is encrypted, and another user has signed in"),
+		keyMissing:        t.Excuse("key-missing", "its host cannot read an operation that may have changed a room's members"),
 	}
 }

@@ -53,7 +53,7 @@ func declareProperties(t *report.Table) properties {
 			"With such a quorum, the beacons to which an owner has moved a space are its voters in the end.",
 			x.byzantine, x.noQuorum, x.lockedOnLost, x.noUpgrade, x.newBeacons),
 		replied: t.Liveness("final-replied",
-			"A write that asked for the reply final gets it, or invalidated, once its host has a checkpoint that covers it.", x.otherUser),
+			"A write that asked for the reply final gets it, or invalidated, once its host has a checkpoint that covers it.", x.otherUser, x.keyMissing),
 	}
 }
 

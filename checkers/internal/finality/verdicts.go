@@ -117,11 +117,9 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 		took = append(took, reply.request.Work().EndingAt(reply.at))
 		c.checkReply(reply)
 	}
-	chains := map[voterKey]model.Chain{}
+	sets := map[voterKey]*model.OpSet{}
 	for _, k := range last.Replicas {
-		if k.Set != nil {
-			chains[voterKey{k.Host, k.Space}] = k.Set.Authz.Chain
-		}
+		sets[voterKey{k.Host, k.Space}] = k.Set
 	}
 	asked := 0
 	for _, r := range c.History.Requests {
@@ -133,16 +131,19 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 			continue
 		}
 		asked++
-		switch p := c.props.replied; {
+		switch p, set := c.props.replied, sets[voterKey{r.Host, s}]; {
 		case answered[r]:
 			p.Check()
 		case r.HostDown:
 			p.Skip("host down")
-		case chains[voterKey{r.Host, s}].Certified().Covering(o) == nil:
+		case set == nil || set.Authz.Chain.Certified().Covering(o) == nil:
 			p.Skip("its host has no checkpoint that covers it")
 		default:
 			isEncrypted := o.Sealed != nil || r.Kind == "create_room" // whose title may be
 			excuse := c.props.excuses.otherUser.If(isEncrypted && c.History.SignedIn(r.Host) != r.Identity)
+			if excuse == nil && c.mayLackRoomChange(set, r, o) {
+				excuse = c.props.excuses.keyMissing
+			}
 			p.FailUnless(excuse, report.At(end.At, r.Host).Request(r.ID).Ops(o.ID).Missing(end.At),
 				"host %d had a checkpoint that covers operation %s, and never told request %d (%s)", r.Host, o, r.ID, r.Kind)
 		}
@@ -150,6 +151,25 @@ func (c *Checker) checkReplies(last *model.Snapshot, end sim.End) {
 	if asked > 0 || c.HasMisses("time until final") {
 		c.Percentiles("time until final", took, asked)
 	}
+}
+
+// mayLackRoomChange reports whether a write's checkpoint covers a sealed operation that may precede the write's verdict, and whose
+// key its user lacks in a set. The host cannot know then whether that removes the user from a room. Where the history is
+// secret, text that the user cannot read excuses nothing.
+func (c *Checker) mayLackRoomChange(set *model.OpSet, r *model.Request, write *model.Operation) bool {
+	space, cut := set.Space, set.Authz.Chain.Certified().Covering(write).Cut
+	isSecretHistory := func(o *model.Operation) bool {
+		return space.RightsOps[0].Secrecy == model.JoinedHistory && len(o.Payloads) > 0
+	}
+	return space.Sealed() && slices.ContainsFunc(set.Ops, func(o *model.Operation) bool {
+		switch {
+		case o.Sealed == nil || o.Private() || !cut.Has(o.Index) || isSecretHistory(o):
+			return false
+		case space.PastOf(o).Has(write.Index):
+			return false
+		}
+		return !c.History.CanRead(set.Members, r.Identity, o)
+	})
 }
 
 // countNotFinal counts a request without its third reply, if it is a write in a space that can give one.

@@ -44,7 +44,7 @@ func deadline(b *model.History, r *model.Request, end sim.End) time.Duration {
 	}
 	placements := b.PlacementsInForce(r.Host, r.Space)
 	switch {
-	case !t.InCore(r.Host), mayBeReleased(b, r, end.At):
+	case !t.InCore(r.Host), mayBeReleased(b, r, end.At), mayExceedAllowance(b, r):
 		return truth.Forever
 	case !b.CanAskQuorum(r.Host, r.Space, canKeep), slices.ContainsFunc(placements, isOutOfReach):
 		return truth.Forever
@@ -58,6 +58,19 @@ func deadline(b *model.History, r *model.Request, end sim.End) time.Duration {
 		allowed += maxOfferDelay
 	}
 	return t.CoreClock().Uninterrupted(r.RepliedAt, allowed)
+}
+
+// mayExceedAllowance reports whether a keeper may have as much content of a write's user as it keeps for one. The write's own
+// host does not count what is from another device, or from a disk that it has lost.
+func mayExceedAllowance(b *model.History, r *model.Request) bool {
+	const leastWeight = 16 << 10
+	total := 0
+	for _, other := range b.Requests {
+		if other.ContentBytes > 0 && other.Signed != nil && other.Identity == r.Identity && other.Space == r.Space {
+			total += max(other.ContentBytes, leastWeight)
+		}
+	}
+	return total > truth.LimitOf(b.Truth.Limits, truth.UserContent)
 }
 
 // transferTime returns how long it may take to fetch a write's content, and all other content that its host was offering.

@@ -44,6 +44,9 @@ func (a *audit) knownDefect(t *prose.Token, fate *prose.Fate, h sim.HostID) *tru
 	if wasFinalForOtherUser && isLost(t.Write) {
 		return truth.GapIn(a.history.Truth.Host(t.Host), t.Life, truth.FinalWithoutKey)
 	}
+	if t.FinalAt > 0 && a.space.Sealed() && a.reasonOfLoss(t.Write, h) == "room" {
+		return truth.GapIn(a.history.Truth.Host(t.Host), t.Life, truth.FinalBeforeKeys)
+	}
 	if known := a.defectOfRivals(t); known != nil {
 		return known
 	}

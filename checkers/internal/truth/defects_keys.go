@@ -9,9 +9,18 @@ const (
 	WritesBeyondSubtree   Gap = "writes-beyond-subtree"
 	QuotesMissedEdits     Gap = "quotes-missed-edits"
 	FinalWithoutKey       Gap = "final-without-key"
+	FinalBeforeKeys       Gap = "final-before-keys"
 )
 
 func keyDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V04, released.V05, released.V06, released.V07} {
+		rows = append(rows, KnownGap{
+			Gap: FinalBeforeKeys, Build: build, FixedIn: "after " + released.V07,
+			What:       "answers final to a write in a room before it has the key of a removal that invalidates the write",
+			Properties: []string{"kept/final-text-shown"},
+			Instead:    "Its author finds it among the invalidated writes.",
+		})
+	}
 	for _, build := range []string{released.V01, released.V02, released.V03, released.V04} {
 		rows = append(rows, KnownGap{
 			Gap: OmitsRevivedDelegates, Build: build, FixedIn: released.V05,

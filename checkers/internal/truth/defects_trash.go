@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The defects of v0.4 in the trash and in erasure.
+// The defects of releases in the trash and in erasure.
 const (
 	ErasesRestoredText Gap = "erases-restored-text"
 	ExpiresLateWork    Gap = "expires-late-work"
@@ -18,6 +18,8 @@ const (
 	SkipsFormerBeacons Gap = "skips-former-beacons"
 	ShowsDeletedParts  Gap = "shows-deleted-parts"
 	RestoresModerated  Gap = "restores-moderated"
+	EvictsTrashedFiles Gap = "evicts-trashed-files"
+	LosesRestoredFiles Gap = "loses-restored-files"
 )
 
 func noticeDefects() (rows []KnownGap) {
@@ -27,6 +29,23 @@ func noticeDefects() (rows []KnownGap) {
 			What:       "does not tell the beacons from which a space has moved that an encrypted file is deleted",
 			Properties: []string{"convergence/file-released"},
 			Instead:    "Their copies stay encrypted.",
+		})
+	}
+	return rows
+}
+
+func trashedFileDefects() (rows []KnownGap) {
+	for _, build := range []string{released.V04, released.V05, released.V06, released.V07} {
+		rows = append(rows, KnownGap{
+			Gap: EvictsTrashedFiles, Build: build, FixedIn: "after " + released.V07,
+			What:       "drops a file that the trash still offers, if it needs the room or its own clock has ended the retention",
+			Properties: []string{"convergence/file-retained"},
+			Instead:    "It keeps the file while it has room, for the retention.",
+		}, KnownGap{
+			Gap: LosesRestoredFiles, Build: build, FixedIn: "after " + released.V07,
+			What:       "lets a file or an image be erased that its author restored offline, in time",
+			Properties: []string{"convergence/file-retained"},
+			Instead:    "It keeps what the beacons hear of in time.",
 		})
 	}
 	return rows

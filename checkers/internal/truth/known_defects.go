@@ -74,6 +74,7 @@ func ReleaseGaps() []KnownGap {
 		recoveryDefects(),
 		taskDefects(),
 		trashDefects(),
+		trashedFileDefects(),
 		noticeDefects(),
 		viewDefects(),
 		defectsOfLeaving(),

@@ -17,6 +17,9 @@
 - defence: Deleted content is kept for the charter's retention, and no longer.
   file: node/internal/content/retention.go
   mutants: [content-retention-ignored, content-retention-never-ends]
+- defence: Content that the trash offers makes way for nothing.
+  file: node/internal/content/retention.go
+  mutants: [content-trash-yields-to-author, content-trash-evicted, content-leaves-idle-trash]
 - defence: A fetch asks again, and other holders, before it gives up.
   file: node/internal/content/download.go
   mutants: [content-fetch-gives-up-early]

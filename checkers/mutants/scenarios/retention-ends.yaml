@@ -1,4 +1,4 @@
-about: Ann deletes a message with an attachment, and the sealed space stays idle for longer than its retention.
+about: Ann deletes a message with an attachment in a sealed space, and the next write comes after the retention.
 # The attachment is older than the upgrade, so no erasure removes it.
 duration: 150s
 sample: 75s
@@ -16,3 +16,4 @@ steps:
   - {by: ann, do: add_attachment, with: {message: $draft, name: draft, media_type: text/plain, data: 6472616674}, reply: durable}
   - {at: 9s, by: bob, do: upgrade_space, with: {retention_ms: 60000}, reply: final}
   - {at: 15s, by: ann, do: delete_message, with: {message: $draft}}
+  - {at: 90s, by: ann, do: send_message, with: {channel: $channel, text: the next draft}}

@@ -13,8 +13,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// quota is the total below which no host may decline content for a limit.
-const quota = 64 << 20
+// quota returns the total up to which no host may decline content for a limit.
+func (o *oracle) quota() int {
+	const keptByPeer = 64 << 20
+	return min(keptByPeer, truth.LimitOf(o.History.Truth.Limits, truth.UserContent))
+}
 
 // ending is the state of a run's content at its end.
 type ending struct {
@@ -79,7 +82,7 @@ func (e *ending) checkStorage() {
 // keeps reports whether a host must take the content that it is offered.
 func (e *ending) keeps(h sim.HostID) bool {
 	t := e.History.Truth
-	canStore := e.hasStore(h) && t.Works(h, truth.DiskSpace|truth.IntactRecords, 0, e.end.At) && e.total <= quota
+	canStore := e.hasStore(h) && t.Works(h, truth.DiskSpace|truth.IntactRecords, 0, e.end.At) && e.total <= e.quota()
 	return t.ServesNow(h, e.end.View) && canStore
 }
 
@@ -206,7 +209,7 @@ func (e *ending) checkReleased(u *upload) {
 		p.Skip("no honest host has the deletion or the file's operation")
 		return
 	case start == truth.Forever:
-		p.Skip("the deletion is not final")
+		p.Skip("the deletion may still be in the trash")
 		return
 	case e.end.Cut != "" || t.HasClockFaults() || e.History.Truth.CoreClock().Uninterrupted(start, span) > e.end.At:
 		p.Skip("not due by the end")

@@ -117,9 +117,10 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 		copies: t.Liveness("file-copies",
 			"In the end durable content is on its author's disk, and on every beacon of its space or else on w other hosts. From release 6 on, lost copies are replaced."),
 		retained: t.Safety("file-retained",
-			"Every beacon keeps durable content until its deletion has been final for the charter's retention. In a trash without checkpoints, its author keeps it."),
+			"The trash can give back what it shows: its author's host and every beacon keep deleted content, however short of room, until it leaves the trash. "+
+				"Content that its author restores in time on that host outlives an erasure."),
 		released: t.Liveness("file-released",
-			"The content of a deleted file, attachment or document leaves the disks after that retention or, without a trash, after five minutes."),
+			"The content of a deleted file, attachment or document leaves the disks when it has left the trash or, without a trash, after five minutes."),
 
 		byOp: map[decode.Key]*upload{}, byRequest: map[*model.Request]*fetch{},
 	}

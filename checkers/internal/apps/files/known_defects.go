@@ -21,6 +21,24 @@ func (e *ending) defectOfRetention(hosts ...sim.HostID) *truth.KnownGap {
 	return e.History.Truth.GapAmong(hosts, e.end.View, truth.DropsTrashedFiles)
 }
 
+// defectOfEviction returns the known defect by which one of some hosts has dropped content that the trash offers, for room or by its
+// own clock, or nil.
+func (e *ending) defectOfEviction(u *upload, hosts ...sim.HostID) *truth.KnownGap {
+	t := e.History.Truth
+	hadCause := func(h sim.HostID) bool {
+		return e.total > e.quota() || !t.Works(h, truth.DiskSpace, 0, e.end.At) || e.keptUntil(u) <= e.end.At || t.HasClockFaults()
+	}
+	if !slices.ContainsFunc(hosts, hadCause) {
+		return nil
+	}
+	return t.GapAmong(hosts, e.end.View, truth.EvictsTrashedFiles)
+}
+
+// defectOfRewrite returns the known defect by which a host has not published restored content again, or nil.
+func (e *ending) defectOfRewrite(u *upload) *truth.KnownGap {
+	return e.History.Truth.GapAmong([]sim.HostID{u.Host}, e.end.View, truth.LosesRestoredFiles)
+}
+
 // defectOfRelease returns the known defect that explains why a host has kept deleted content, or nil.
 func (e *ending) defectOfRelease(h sim.HostID, u *upload, deletion *model.Operation) *truth.KnownGap {
 	var beacons []sim.HostID

@@ -6,9 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
-	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // retention is that of a space without a trash. It counts from the deletion.
@@ -62,7 +60,7 @@ func certifiedAt(o *model.Operation) time.Duration {
 }
 
 // retentionOf returns when the retention of deleted content has begun at the latest, and its length. The start is Forever if a
-// deletion is not final.
+// deletion may still be in the trash.
 func (e *ending) retentionOf(u *upload, deletion *model.Operation) (start, length time.Duration) {
 	space, start := u.op.Space, max(deletion.At, u.At)
 	switch {
@@ -85,11 +83,35 @@ func (e *ending) retentionOf(u *upload, deletion *model.Operation) (start, lengt
 		if c == nil {
 			return truth.Forever, 0
 		}
-		for _, certificate := range c.Certificates {
-			start = max(start, certificate.At)
+		start = max(start, lastCertified(c))
+		if isInherited(d) {
+			continue
 		}
+		i := slices.IndexFunc(chain, func(later *model.Checkpoint) bool { return endsRetention(space, later, c) })
+		if i < 0 { // an idle space's trash still offers it
+			return truth.Forever, 0
+		}
+		start = max(start, lastCertified(chain[i])-space.Retention())
 	}
 	return start, space.Retention()
+}
+
+func lastCertified(c *model.Checkpoint) (at time.Duration) {
+	for _, certificate := range c.Certificates {
+		at = max(at, certificate.At)
+	}
+	return at
+}
+
+// endsRetention reports whether a checkpoint's time ends the retention that began with another.
+func endsRetention(space *model.Space, c, began *model.Checkpoint) bool {
+	return int64(c.TimeMS) >= int64(began.TimeMS)+space.Retention().Milliseconds()
+}
+
+// isInherited reports whether a deletion precedes all upgrades of its space, so that it never came into the trash.
+func isInherited(deletion *model.Operation) bool {
+	upgrades := deletion.Space.Upgrades()
+	return len(upgrades) > 0 && !slices.ContainsFunc(upgrades, func(o *model.Operation) bool { return !follows(o, deletion) })
 }
 
 // keptUntil returns the time before which no beacon of a space with checkpoints may drop some content.
@@ -109,66 +131,6 @@ func (e *ending) keptUntil(u *upload) time.Duration {
 		}
 	}
 	return until
-}
-
-// checkRetained checks that the beacons still have durable content that may be deleted, while its retention lasts.
-func (e *ending) checkRetained(u *upload) {
-	p, t := e.retained, e.History.Truth
-	switch {
-	case !e.History.SpaceByID[u.Space].HasTrash() || u.durableAt == 0 || e.keptUntil(u) <= e.end.At:
-		return
-	case !e.History.SpaceByID[u.Space].HasCheckpoints():
-		e.checkRetainedByAuthor(u)
-		return
-	case u.op.MayBeErasedEarly():
-		p.Skip("its author had it erased")
-		return
-	case t.HasClockFaults():
-		p.Skip("a clock may have jumped")
-		return
-	case e.total > quota:
-		p.Skip("new files may have taken the room")
-		return
-	}
-	keepers, w := e.keepersOf(u)
-	copies := container.CountFunc(keepers, func(h sim.HostID) bool {
-		return e.stored[copyOf{u.op.ID, h}] >= u.size || !t.Host(h).Honest || e.History.MayHaveLostDisk(h, u.At)
-	})
-	p.Check()
-	if copies < w {
-		p.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Want("%d", w).Got("%d", copies),
-			"too few beacons have the deleted content of request %d (%s) of host %d, whose retention has not ended", u.ID, u.Kind, u.Host)
-	}
-	e.checkRetainedByEachBeacon(u, keepers)
-}
-
-// checkRetainedByAuthor checks that deleted content stays on a disk with room, in a trash that nothing leaves.
-func (e *ending) checkRetainedByAuthor(u *upload) {
-	if e.mayEndWithoutEffect(u.op) || !e.keeps(u.Host) || e.History.MayHaveLostDisk(u.Host, u.At) {
-		return
-	}
-	e.retained.Check()
-	if e.stored[copyOf{u.op.ID, u.Host}] < u.size {
-		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Known(e.defectOfRetention(u.Host)),
-			"host %d has dropped the deleted content of its request %d (%s), which can still be restored", u.Host, u.ID, u.Kind)
-	}
-}
-
-// checkRetainedByEachBeacon checks that content in the trash has reached the beacons that are new, or that lost it.
-func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
-	has := func(h sim.HostID) bool { return e.stored[copyOf{u.op.ID, h}] >= u.size }
-	hasSource := slices.ContainsFunc(keepers, func(h sim.HostID) bool { return has(h) && e.keeps(h) })
-	isDue := e.end.Cut == "" && e.History.Truth.Calm+e.History.Truth.Liveness()+e.transferTime(u.size) <= e.end.At+e.transferTime(0)
-	if !hasSource || !isDue || e.mayEndWithoutEffect(u.op) {
-		return
-	}
-	for _, h := range keepers {
-		isPlaced := slices.ContainsFunc(e.History.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
-		if isPlaced && e.keeps(h) && !has(h) {
-			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.defectOfRetention(keepers...)),
-				"beacon %d lacks the deleted content of request %d (%s) of host %d, whose retention has not ended", h, u.ID, u.Kind, u.Host)
-		}
-	}
 }
 
 // isGone reports whether content may be deleted or invalidated between two times. In a space with checkpoints it is not if

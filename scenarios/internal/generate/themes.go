@@ -118,6 +118,8 @@ func themes() []theme {
 		operandsTheme(),
 		{name: "leaves", since: 7, add: (*focusedDraft).leaves, work: words("broadcasts"), faults: words("offline full-disk " + linkFaults + " " + tabFaults),
 			strategies: words("withholder sleeper")},
+		trashedFilesTheme(),
+		lateKeysTheme(),
 	}
 }
 

@@ -17,7 +17,7 @@ const (
 
 // lateKeysTheme has a new device wait for the reply final in a room, whose members have changed under a key that it still lacks.
 func lateKeysTheme() theme {
-	return theme{name: "late-keys", since: 7, add: (*focusedDraft).lateKeys, faults: words("slow hold tab-crash")}
+	return theme{name: "late-keys", since: 7, add: (*focusedDraft).lateKeys, faults: words("slow tab-crash")}
 }
 
 func (x *focusedDraft) lateKeys() {

@@ -57,6 +57,9 @@ func (x *draft) lowerLimits(n *spec.Node) {
 		lower(&l.TasksBusyWorkers, 1, 2)
 		lower(&l.TasksAssigned, 1, 1, 2)
 	}
+	if x.Version >= 7 && slices.Contains(x.Work, (&workload.Apps{}).Kind()) {
+		lower(&l.ContentPerUser, 32<<10, 64<<10, 512<<10) // two small files, four, or a photo or two
+	}
 	declared := spec.DeclaredLimits()
 	for _, f := range spec.LimitFields(l) {
 		*f.Value = min(*f.Value, declared[f.Name])

@@ -1,6 +1,7 @@
 package files
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
@@ -17,8 +18,8 @@ func (e *ending) defectOfDurability(r *model.Request) *truth.KnownGap {
 }
 
 // defectOfRetention returns the known defect by which one of some hosts has dropped or withheld content in the trash, or nil.
-func (e *ending) defectOfRetention(hosts ...sim.HostID) *truth.KnownGap {
-	return e.History.Truth.GapAmong(hosts, e.end.View, truth.DropsTrashedFiles)
+func (e *ending) defectOfRetention(u *upload, hosts ...sim.HostID) *truth.KnownGap {
+	return cmp.Or(e.History.Truth.GapAmong(hosts, e.end.View, truth.DropsTrashedFiles), e.defectOfEviction(u, hosts...))
 }
 
 // defectOfEviction returns the known defect by which one of some hosts has dropped content that the trash offers, for room or by its

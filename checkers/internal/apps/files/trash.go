@@ -1,7 +1,6 @@
 package files
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -62,8 +61,7 @@ func (e *ending) checkRetainedByAuthor(u *upload) {
 	}
 	e.retained.Check()
 	if e.stored[copyOf{u.op.ID, u.Host}] < u.size {
-		known := cmp.Or(e.defectOfRetention(u.Host), e.defectOfEviction(u, u.Host))
-		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Known(known),
+		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Known(e.defectOfRetention(u, u.Host)),
 			"host %d has dropped the deleted content of its request %d (%s), which can still be restored", u.Host, u.ID, u.Kind)
 	}
 }
@@ -101,8 +99,7 @@ func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
 	for _, h := range keepers {
 		isPlaced := slices.ContainsFunc(e.History.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
 		if isPlaced && e.keeps(h) && !has(h) {
-			known := cmp.Or(e.defectOfRetention(keepers...), e.defectOfEviction(u, keepers...))
-			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(known),
+			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.defectOfRetention(u, keepers...)),
 				"beacon %d lacks the deleted content of request %d (%s) of host %d, which can still be restored", h, u.ID, u.Kind, u.Host)
 		}
 	}

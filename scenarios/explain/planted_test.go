@@ -54,11 +54,13 @@ func TestPlantedBugs(t *testing.T) {
 			}
 		})
 	}
-	for name, cause := range map[string]string{
-		"rooms-removed-member-keeps-key": `cause operation \w+ .* removes \w+ from the room, and host \d+ has applied it at \S+; yet at .* fails confidentiality/room-keys`,
-		"tasks-tolerance-ignored":        `cause host \d+ is honest, and the comparator of its last task.* fails compute/`,
+	for name, c := range map[string]struct{ property, cause string }{
+		"rooms-removed-member-keeps-key": {"confidentiality/room-keys",
+			`cause operation \w+ .* removes \w+ from the room, and host \d+ has applied it at \S+; yet at .* fails confidentiality/room-keys`},
+		"tasks-tolerance-ignored": {"compute/task-no-false-conviction",
+			`cause host \d+ is honest, and the two outputs of text.embed .* agree within the tolerance; yet at .* fails compute/`},
 	} {
-		t.Run(name, func(t *testing.T) { requireMatch(t, explained(t, name, 1), cause) })
+		t.Run(name, func(t *testing.T) { requireMatch(t, explained(t, name, 1, "--checker", c.property), c.cause) })
 	}
 	t.Run("demotion-ignores-policy", func(t *testing.T) {
 		checkShrunk(t, "demotion-ignores-policy", `client request demote .* which demotes the user of host \d+ to member, with a policy`)
@@ -101,7 +103,7 @@ func checkShrunk(t *testing.T, name, cause string) {
 }
 
 // explained builds the command with a mutant and returns its explanation of the run that catches it.
-func explained(t *testing.T, name string, seed int) string {
+func explained(t *testing.T, name string, seed int, flags ...string) string {
 	t.Helper()
 	root, err := filepath.Abs("../..")
 	if err != nil {
@@ -113,7 +115,11 @@ func explained(t *testing.T, name string, seed int) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if why := scenarios.RuledOut(m.Scenario); why != "" {
+		t.Skip(why)
+	}
 	args := []string{"explain", fmt.Sprintf("%s@%d", m.Scenario, seed), "--moments", "0", "--out", dir}
+	args = append(args, flags...)
 	if m.Nodes > 0 {
 		args = append(args, "--nodes", strconv.Itoa(m.Nodes))
 	}

@@ -203,8 +203,8 @@ func (v *privateTasks) hasByzantineValidator(s *model.Space) bool {
 	return r.badValidator
 }
 
-// withLastResult adds to a false conviction the task of the worker's last result before it. If no excuse applies in a run whose devices
-// round differently, it also adds that this rounding was no reason.
+// withLastResult adds to a false conviction the task of the worker's last result before it. It also adds that rounding was no reason:
+// if the host's own evidence holds outputs that agree, or if no excuse applies in a run whose devices round differently.
 func (v *privateTasks) withLastResult(where report.Violation, c *conviction, isUnexcused bool) report.Violation {
 	var last *attempt
 	for _, t := range v.order {
@@ -215,9 +215,16 @@ func (v *privateTasks) withLastResult(where report.Violation, c *conviction, isU
 			}
 		}
 	}
+	agreeing := slices.IndexFunc(v.evidence, func(x *evidence) bool {
+		return x.op.Host == c.host && v.accused(x) == c.spaceIdentity && v.outputsAgree(x)
+	})
 	switch {
 	case last == nil:
 		return where
+	case agreeing >= 0:
+		x := v.evidence[agreeing]
+		where = where.Fact(decode.Key{}, "host %d is honest, and the two outputs of %s in evidence %s against it agree within the tolerance",
+			last.peer, x.Claim.Job.Name, x.op)
 	case isUnexcused && len(v.roundings) > 1:
 		where = where.Fact(decode.Key{}, "host %d is honest, and the comparator of its last task, %s (%s), allows for how the devices round",
 			last.peer, last.task, last.job.name)

@@ -105,7 +105,8 @@ func (c *Checker) checkRoomSecret(s *spaceAtEnd, w *roomWrite) {
 	p.Check()
 	for _, d := range w.shownTo {
 		if c.isOutsider(s, w, d.reader) && !c.mayReadCopy(d) {
-			p.Fail(c.shownIn(d).Known(c.plaintextDefect(w)), "host %d showed %s to %s, who is not in its room", d.host, d.name, decode.ShortID(d.reader))
+			p.Fail(c.withRoomRemoval(c.shownIn(d), s, w, d.reader).Known(c.plaintextDefect(w)),
+				"host %d showed %s to %s, who is not in its room", d.host, d.name, decode.ShortID(d.reader))
 		}
 	}
 	if w.leak != "" {

@@ -15,16 +15,19 @@ import (
 // release with private operations, for all. The journal must be loaded. A kernel that does not know sealed operations has no
 // keyrings, and signs no such operations.
 func (n *Node) bootKeyrings(entropy [32]byte) {
+	n.keyringOf = map[*journal.Log]*secrets.Keyring{}
 	for _, l := range n.journal.Logs() {
 		private := n.supports(op.Private)
 		if !private && !(module.Sealed(l) && n.supports(op.Sealed)) {
 			continue
 		}
 		k := secrets.New(l, n.rights, entropy)
+		k.OnNews = func() { n.keyringsHaveNews = true }
 		if private {
 			k.UseScopes(func(scope op.Scope) secrets.Audience { return n.privacy(l).Audience(scope) })
 		}
 		n.keyrings = append(n.keyrings, k)
+		n.keyringOf[l] = k
 	}
 }
 
@@ -36,12 +39,7 @@ func (n *Node) supports(kind string) bool {
 
 // keyring returns the keyring of a log, or nil.
 func (n *Node) keyring(l *journal.Log) *secrets.Keyring {
-	for _, k := range n.keyrings {
-		if k.Log == l {
-			return k
-		}
-	}
-	return nil
+	return n.keyringOf[l]
 }
 
 // decrypted returns a log in which the operations that the node has decrypted appear with their plaintext bodies.
@@ -86,6 +84,10 @@ func (n *Node) applyPlaintext(k *secrets.Keyring, e *journal.Entry) {
 // rebuildSealedGraphs runs at the end of every step. A graph needs operations in causal order, so it is rebuilt when
 // other operations become readable: a key arrives late, or another user signs in. Private operations need no rebuild.
 func (n *Node) rebuildSealedGraphs() {
+	if !n.keyringsHaveNews {
+		return
+	}
+	n.keyringsHaveNews = false
 	for _, k := range n.keyrings {
 		late := k.Late()
 		if !k.Changed() {

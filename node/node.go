@@ -125,11 +125,13 @@ type Node struct {
 	limits    *limits.Lowered
 
 	// Keys and rights.
-	keys         keys
-	keyUnsaved   bool               // the commit of the device key failed
-	keyrings     []*secrets.Keyring // see bootKeyrings
-	rights       *rights.Rights
-	nextAttestAt time.Duration // a timekeeper does not attest earlier, since its disk may fail each attempt
+	keys             keys
+	keyUnsaved       bool                              // the commit of the device key failed
+	keyrings         []*secrets.Keyring                // see bootKeyrings
+	keyringOf        map[*journal.Log]*secrets.Keyring // the same
+	keyringsHaveNews bool                              // since the last rebuildSealedGraphs
+	rights           *rights.Rights
+	nextAttestAt     time.Duration // a timekeeper does not attest earlier, since its disk may fail each attempt
 
 	// State.
 	unreadable   error // why the node has not opened its disk

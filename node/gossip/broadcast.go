@@ -40,10 +40,15 @@ type Broadcast struct {
 	overlay    *overlay.Overlay
 	random     *rand.Rand
 	topics     []*Topic
-	busy       []*Peer       // peers with a non-empty outbox
-	announceAt time.Duration // when the batched announcements are sent; 0 if there are none
-	carried    []carriedOp   // empty between steps
+	bySpace    map[op.SpaceID]*Topic // the same
+	busy       []*Peer               // peers with a non-empty outbox
+	announceAt time.Duration         // when the batched announcements are sent; 0 if there are none
+	carried    []carriedOp           // empty between steps
 	copies     copyRecords
+
+	// Most steps concern no topic, and then Flush need not visit them all.
+	flushedRevision uint64 // of the journal
+	hasDeadlines    bool   // some topic may have one
 
 	now time.Duration
 	out *step.Effects
@@ -54,7 +59,7 @@ type Broadcast struct {
 
 // NewBroadcast returns the Broadcast of a node with no neighbours.
 func NewBroadcast(p Policy, store *op.Store, j *journal.Journal, o *overlay.Overlay, random *rand.Rand) *Broadcast {
-	return &Broadcast{policy: p, store: store, journal: j, overlay: o, random: random, copies: copyRecords{}}
+	return &Broadcast{policy: p, store: store, journal: j, overlay: o, random: random, copies: copyRecords{}, bySpace: map[op.SpaceID]*Topic{}}
 }
 
 // Begin starts a step of the node, and Flush ends it. All other methods must be called between the two.
@@ -64,11 +69,8 @@ func (b *Broadcast) Begin(now time.Duration, out *step.Effects) { b.now, b.out =
 // delays after which it needs another step, for announcements and for awaited operations; 0 means never. Neither
 // deadline moves earlier before it has passed.
 func (b *Broadcast) Flush() (announce, overdue time.Duration) {
-	for _, t := range b.topics {
-		t.processAdmitted()
-		if wait := t.expire(); wait > 0 && (overdue == 0 || wait < overdue) {
-			overdue = wait
-		}
+	if b.hasDeadlines || b.flushedRevision != b.journal.Revision() {
+		overdue = b.advanceTopics()
 	}
 	b.referToCarried()
 	b.send()
@@ -76,15 +78,21 @@ func (b *Broadcast) Flush() (announce, overdue time.Duration) {
 	return max(0, b.announceAt-b.now), overdue
 }
 
-// topic returns the topic of a space, or nil if the space never had a peer.
-func (b *Broadcast) topic(space op.SpaceID) *Topic {
+// advanceTopics returns the delay until the next deadline of any topic, or 0 if there is none.
+func (b *Broadcast) advanceTopics() (overdue time.Duration) {
+	b.flushedRevision, b.hasDeadlines = b.journal.Revision(), false
 	for _, t := range b.topics {
-		if t.Space == space {
-			return t
+		t.processAdmitted()
+		if wait := t.expire(); wait > 0 && (overdue == 0 || wait < overdue) {
+			overdue = wait
 		}
 	}
-	return nil
+	b.hasDeadlines = b.hasDeadlines || overdue > 0
+	return overdue
 }
+
+// topic returns the topic of a space, or nil if the space never had a peer.
+func (b *Broadcast) topic(space op.SpaceID) *Topic { return b.bySpace[space] }
 
 // Changed must be called when a link enters or leaves the active view of a space.
 func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
@@ -95,6 +103,7 @@ func (b *Broadcast) Changed(l *overlay.Link, space op.SpaceID, up bool) {
 	if t == nil {
 		t = &Topic{Space: space, node: b, log: log, strategy: b.policy.Strategy(), next: log.Count(), rumours: map[wire.ShortID]*Rumour{}}
 		b.topics = append(b.topics, t)
+		b.bySpace[space] = t
 	}
 	switch p := t.peer(l); {
 	case up && p == nil:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 )
 
@@ -48,7 +49,8 @@ func (s *spaceSync) awaitsTurnToPoll(p *partner) bool {
 	case s.isPolledOnNewerLink(p):
 		return true
 	}
-	return !flow.IsPollDue(slices.Index(spaces, s.log.ID), len(spaces), idlePeriods, p.sentPeriod, s.periods)
+	place, _ := slices.BinarySearchFunc(spaces, s.log.ID, op.SpaceID.Compare)
+	return !flow.IsPollDue(place, len(spaces), idlePeriods, p.sentPeriod, s.periods)
 }
 
 // isPolledOnNewerLink reports whether a partner's link only duplicates another. Two anchors of each other often have two links,

@@ -34,6 +34,7 @@ type Reconciler struct {
 	random  *rand.Rand
 	awaited func(op.SpaceID, op.ID) bool
 	spaces  []*spaceSync
+	byLog   map[*journal.Log]*spaceSync // the same
 	periods int
 	now     time.Duration
 	out     *step.Effects
@@ -88,17 +89,17 @@ type partner struct {
 // NewReconciler returns a Reconciler that works alongside g. It takes salts from random. awaited reports whether an
 // operation was announced to the broadcast, which is about to fetch it.
 func NewReconciler(g *Gossip, random *rand.Rand, awaited func(op.SpaceID, op.ID) bool) *Reconciler {
-	return &Reconciler{g: g, random: random, awaited: awaited}
+	return &Reconciler{g: g, random: random, awaited: awaited, byLog: map[*journal.Log]*spaceSync{}}
 }
 
 func (r *Reconciler) space(log *journal.Log) *spaceSync {
-	for _, s := range r.spaces {
-		if s.log == log {
-			return s
-		}
+	s := r.byLog[log]
+	if s == nil {
+		s = &spaceSync{Reconciler: r, log: log}
+		r.spaces = append(r.spaces, s)
+		r.byLog[log] = s
 	}
-	r.spaces = append(r.spaces, &spaceSync{Reconciler: r, log: log})
-	return r.spaces[len(r.spaces)-1]
+	return s
 }
 
 func (s *spaceSync) partner(l *overlay.Link) *partner {
@@ -189,7 +190,13 @@ func (p *partner) isCatchingUp(count int) bool {
 
 // sweep drops the state of removed spaces, closed links, parents that are no longer missing, and abandoned sessions.
 func (r *Reconciler) sweep() {
-	r.spaces = slices.DeleteFunc(r.spaces, func(s *spaceSync) bool { return r.g.journal.Log(s.log.ID) != s.log })
+	r.spaces = slices.DeleteFunc(r.spaces, func(s *spaceSync) bool {
+		isRemoved := r.g.journal.Log(s.log.ID) != s.log
+		if isRemoved {
+			delete(r.byLog, s.log)
+		}
+		return isRemoved
+	})
 	r.g.copies.sweep(r.g.overlay, r.g.journal)
 	for _, s := range r.spaces {
 		s.partners = slices.DeleteFunc(s.partners, s.gone)

@@ -212,6 +212,7 @@ func (t *Topic) await(r *Rumour) {
 	if due := t.Now() + t.Timeout(); due != r.due {
 		r.due, t.rumours[r.ID] = due, r
 		t.deadlines = append(t.deadlines, deadline{due, r})
+		t.node.hasDeadlines = true
 	}
 }
 

@@ -115,12 +115,11 @@ func (j *Journal) Logs() []*Log { return j.logs }
 
 // Log returns the log of a space, or nil.
 func (j *Journal) Log(space op.SpaceID) *Log {
-	for _, l := range j.logs { // a node has few spaces
-		if l.ID == space {
-			return l
-		}
+	at, found := slices.BinarySearchFunc(j.logs, space, func(l *Log, id op.SpaceID) int { return l.ID.Compare(id) })
+	if !found {
+		return nil
 	}
-	return nil
+	return j.logs[at]
 }
 
 // Receive opens an operation from a peer, and admits it once all its parents are admitted. It returns every newly
@@ -302,6 +301,7 @@ func (j *Journal) admit(l *Log, e *Entry, out *step.Effects) {
 	e.Chain = l.chainNumber(e.Op, prev)
 	l.admit(e)
 	j.revision++
+	l.revision++
 	conflict := l.link(e)
 	j.admitted = append(j.admitted, e)
 	if e.Op.LacksPayloads() {

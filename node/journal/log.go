@@ -33,6 +33,7 @@ type Log struct {
 	Genesis op.ID
 	Entries []*Entry // in admission order; must not be modified
 
+	revision     uint64
 	slab         []Entry // preallocated entries
 	parents      parentTable
 	nextParents  []uint32               // parents of the entry being validated

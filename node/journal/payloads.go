@@ -62,8 +62,12 @@ func (j *Journal) complete(l *Log, other *op.Operation, out *step.Effects) {
 // Revision changes whenever a log admits an entry, or replaces its copy of one.
 func (j *Journal) Revision() uint64 { return j.revision }
 
+// Revision is that of the journal for one log.
+func (l *Log) Revision() uint64 { return l.revision }
+
 func (j *Journal) replace(l *Log, e *Entry, o *op.Operation, out *step.Effects) {
 	j.revision++
+	l.revision++
 	out.Cost += op.HashCost(len(o.Bytes))
 	e.Op = o
 	l.replaced = append(l.replaced, e.Index)

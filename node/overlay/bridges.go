@@ -38,7 +38,7 @@ func (o *Overlay) Require(s op.SpaceID, protocol uint8) {
 }
 
 // Serves reports whether the link leads to a neighbour in a space, or is a bridge there.
-func (l *Link) Serves(s op.SpaceID) bool { return l.First(s) || slices.Contains(l.bridged, s) }
+func (l *Link) Serves(s op.SpaceID) bool { return l.First(s) || l.bridged.has(s) }
 
 func (v *view) isOutdated(l *Link) bool { return l.Version < v.required }
 
@@ -121,7 +121,8 @@ func (v *view) offerBridge(l *Link) {
 	if i := slices.IndexFunc(v.bridges, func(k *Link) bool { return k.Peer == l.Peer }); i >= 0 {
 		v.removeBridge(v.bridges[i])
 	}
-	v.bridges, l.bridged = append(v.bridges, l), append(l.bridged, v.space)
+	v.bridges = append(v.bridges, l)
+	l.bridged.add(v.space)
 	v.trimBridges()
 	if v.isLeaf && v.cfg.Bridged != nil {
 		v.cfg.Bridged(l, v.space)
@@ -148,7 +149,8 @@ func (v *view) trimBridges() {
 }
 
 func (v *view) removeBridge(l *Link) {
-	v.bridges, l.bridged = without(v.bridges, l), without(l.bridged, v.space)
+	v.bridges = without(v.bridges, l)
+	l.bridged.remove(v.space)
 }
 
 // forgetBridge forgets a closed link as a visit and as a bridge.

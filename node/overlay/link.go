@@ -1,7 +1,6 @@
 package overlay
 
 import (
-	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -43,8 +42,10 @@ type Link struct {
 	// Used only with membership:
 	usesViews           bool          // the peer is a neighbour only in the spaces in active
 	sentFrames          bool          // a frame other than Hello has arrived, or this node awaits one
-	active              []op.SpaceID  // spaces whose active views contain it
-	bridged             []op.SpaceID  // spaces in which it is a bridge
+	active              []op.SpaceID  // spaces whose active views contain it, oldest first
+	activeSet           spaceSet      // the same
+	bridged             spaceSet      // spaces in which it is a bridge
+	sampledBy           []*view       // at least those that keep it as a sampled anchor; see isSampled
 	lastHeard, lastUsed time.Duration // last packet; last use by either end (undecodable bytes are no use)
 	probedAt            time.Duration // when the peer was sent a liveness probe; 0 once it is heard from
 	probeLead           time.Duration // by which that probe was early; see probeIfQuiet
@@ -86,13 +87,13 @@ func (l *Link) evictionScore(now time.Duration) time.Duration {
 
 // Open reports whether the link may carry frames about a space. Frames are accepted on a duplicate link too, because
 // the other end may regard it as the primary one.
-func (l *Link) Open(s op.SpaceID) bool { return l.Version != 0 && slices.Contains(l.Shared, s) }
+func (l *Link) Open(s op.SpaceID) bool { return l.Version != 0 && spaceSet(l.Shared).has(s) }
 
 // First reports whether the link leads to a neighbour in a space. That means that it is in the active view or, if
 // either end has no membership, that it is open for the space and is the primary link to its peer.
 func (l *Link) First(s op.SpaceID) bool {
 	if l.usesViews {
-		return slices.Contains(l.active, s)
+		return l.activeSet.has(s)
 	}
 	return l.Open(s) && !l.duplicate
 }

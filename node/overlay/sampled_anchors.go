@@ -34,8 +34,12 @@ func (o *Overlay) IsSampledAnchor(l *Link) bool {
 	return o.isSampled(l) && !slices.Contains(o.pinned, l.Peer) && !o.isAnchor(l.Peer)
 }
 
+// isSampled reports whether any view has a link in its sample. It forgets the views that have dropped the link as it meets them.
 func (o *Overlay) isSampled(l *Link) bool {
-	return slices.ContainsFunc(o.views, func(v *view) bool { return slices.Contains(v.sampled, l) })
+	for len(l.sampledBy) > 0 && !slices.Contains(l.sampledBy[0].sampled, l) {
+		l.sampledBy = l.sampledBy[1:]
+	}
+	return len(l.sampledBy) > 0
 }
 
 // sampleAnchors drops the sampled anchors that no longer serve, and draws others from an introduction.
@@ -67,6 +71,7 @@ func (v *view) sampleAnchors(introduced []step.Addr, out *step.Effects) {
 		}
 		if l := v.linkTo(p, out); l != nil {
 			v.sampled = append(v.sampled, l)
+			l.sampledBy = append(without(l.sampledBy, v), v)
 		}
 	}
 }

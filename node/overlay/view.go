@@ -153,6 +153,7 @@ func (v *view) addActive(l *Link, own bool, out *step.Effects) {
 	}
 	v.active = append(v.active, member{Link: l, outbound: own})
 	l.active = append(l.active, v.space)
+	l.activeSet.add(v.space)
 	v.attach(l, out)
 }
 
@@ -185,6 +186,7 @@ func (v *view) attach(l *Link, out *step.Effects) {
 func (v *view) removeActive(l *Link, out *step.Effects) {
 	v.active = slices.DeleteFunc(v.active, func(m member) bool { return m.Link == l })
 	v.neighbours, l.active = without(v.neighbours, l), without(l.active, v.space)
+	l.activeSet.remove(v.space)
 	v.refusals, l.lastUsed = 0, v.now
 	v.lostPeer = v.lostPeer || !v.isOutdated(l)
 	v.changed(l, false, out)

@@ -45,7 +45,8 @@ type Overlay struct {
 type hostState struct {
 	up       bool
 	hasViews bool // it runs release 3; in older releases every connection leads to a neighbour
-	entries  []viewEntry
+	entries  []*viewEntry
+	bySpace  map[decode.Key][]*viewEntry // the same
 
 	isLeaf    bool
 	leafSince time.Duration
@@ -109,7 +110,7 @@ func (o *Overlay) Observe(e *sim.Event) {
 		*h = hostState{up: true, hasViews: truth.Speaks(o.truth.Host(e.Host), 3, e.Life)}
 	case sim.OnCrash:
 		for len(h.entries) > 0 {
-			o.onRemove(e, h.entries[0])
+			o.onRemove(e, *h.entries[0])
 		}
 		h.up = false
 	}
@@ -134,8 +135,8 @@ func (o *Overlay) onNote(e *sim.Event, h *hostState, n *step.Note) {
 
 // entry returns a peer's entry in the active view of a space, or nil.
 func (h *hostState) entry(space decode.Key, peer sim.HostID) *viewEntry {
-	for i := range h.entries {
-		if x := &h.entries[i]; x.peer == peer && x.space == space {
+	for _, x := range h.bySpace[space] {
+		if x.peer == peer {
 			return x
 		}
 	}
@@ -144,14 +145,26 @@ func (h *hostState) entry(space decode.Key, peer sim.HostID) *viewEntry {
 
 // degree counts the neighbours in a space: all of them, and those that run release 3, which the view's size limits.
 func (h *hostState) degree(space decode.Key) (all, withViews int) {
-	for i := range h.entries {
-		if x := &h.entries[i]; x.space == space {
-			if all++; x.peerHasViews {
-				withViews++
-			}
+	for _, x := range h.bySpace[space] {
+		if all++; x.peerHasViews {
+			withViews++
 		}
 	}
 	return all, withViews
+}
+
+func (h *hostState) add(x *viewEntry) {
+	if h.bySpace == nil {
+		h.bySpace = map[decode.Key][]*viewEntry{}
+	}
+	h.entries = append(h.entries, x)
+	h.bySpace[x.space] = append(h.bySpace[x.space], x)
+}
+
+func (h *hostState) remove(x viewEntry) {
+	isIt := func(y *viewEntry) bool { return *y == x }
+	h.entries = slices.DeleteFunc(h.entries, isIt)
+	h.bySpace[x.space] = slices.DeleteFunc(h.bySpace[x.space], isIt)
 }
 
 // onAdd checks and records a new entry of an active view.
@@ -179,7 +192,7 @@ func (o *Overlay) onAdd(e *sim.Event, conn step.Conn, x viewEntry) {
 	} else if x.peerHasViews && o.truth.Host(x.peer).Honest {
 		x.oneSided = at
 	}
-	h.entries = append(h.entries, x)
+	h.add(&x)
 	o.props.activeViewSize.Check()
 	if _, n := h.degree(x.space); n > o.truth.Views.Active {
 		o.props.activeViewSize.Fail(report.On(e, e.Host).Space(x.space).Want("at most %d", o.truth.Views.Active).Got("%d", n),
@@ -193,7 +206,7 @@ func (o *Overlay) onRemove(e *sim.Event, x viewEntry) {
 	o.changes++
 	o.removals++
 	o.checkSymmetry(e.Host, &x, e.Key.At)
-	h.entries = slices.DeleteFunc(h.entries, func(y viewEntry) bool { return y == x })
+	h.remove(x)
 	if reverse := o.hosts[x.peer].entry(x.space, e.Host); reverse != nil {
 		reverse.oneSided, reverse.peerCrashed = e.Key.At, e.Kind == sim.OnCrash
 	}
@@ -248,8 +261,8 @@ func (o *Overlay) checkSymmetry(h sim.HostID, x *viewEntry, at time.Duration) {
 // Sample implements sim.Checker.
 func (o *Overlay) Sample(at time.Duration, v sim.View) {
 	for h := range o.hosts {
-		for i := range o.hosts[h].entries {
-			o.checkSymmetry(sim.HostID(h), &o.hosts[h].entries[i], at)
+		for _, x := range o.hosts[h].entries {
+			o.checkSymmetry(sim.HostID(h), x, at)
 		}
 		o.checkLeafStay(sim.HostID(h), at)
 	}

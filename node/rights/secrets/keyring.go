@@ -32,6 +32,8 @@ type Verdicts interface {
 // Keyring is one node's decrypted view of one space. It serves as the log of that space's graph.
 type Keyring struct {
 	Log *journal.Log
+	// OnNews is called whenever Changed or Late may have something to report. It may be nil.
+	OnNews func()
 
 	rights   Verdicts
 	rosters  Rosters // nil in a release without private and lasting operations
@@ -92,6 +94,7 @@ func (k *Keyring) SignIn(identity ed25519.PrivateKey) {
 	if self == k.self {
 		return
 	}
+	k.noteNews()
 	k.changed = k.HoldsPlaintext()
 	k.self = self
 	k.identity = identity
@@ -156,8 +159,16 @@ func (k *Keyring) addShare(s share, out *step.Effects) {
 	case len(x.boxes) == 0 || x.key != nil || k.key(x, out) == nil:
 	case s.Scope.IsZero():
 		k.changed = true
+		k.noteNews()
 	default:
 		k.late = append(k.late, x.boxes...)
+		k.noteNews()
+	}
+}
+
+func (k *Keyring) noteNews() {
+	if k.OnNews != nil {
+		k.OnNews()
 	}
 }
 

@@ -25,6 +25,7 @@ func (k *Keyring) Reread(entries []uint32, out *step.Effects) {
 		}
 	}
 	k.changed = true
+	k.noteNews()
 }
 
 func payloadAAD(box *op.Box) []byte { return slices.Concat([]byte("lgos-payload-1"), box.Nonce[:]) }

@@ -40,7 +40,8 @@ type erasureInputs struct {
 
 // erasingSpace is that state for one space.
 type erasingSpace struct {
-	log *journal.Log
+	log     *journal.Log
+	settled erasureInputs // with the log's own revision, when followErasures last left nothing open
 
 	sweeper      trash.Sweeper
 	reader       sweepReader   // of the last sweep that was scheduled
@@ -80,10 +81,14 @@ func (n *Node) advanceErasure(in step.Input) {
 
 func (n *Node) followErasures() {
 	for _, l := range n.journal.Logs() {
+		s, inputs := n.erasure.spaces[l], n.erasure.inputs
+		inputs.journal = l.Revision()
+		if s != nil && s.settled == inputs {
+			continue
+		}
 		if !feature.Erasure.InCharter(l.Charter().Version) || n.keyring(l) == nil {
 			continue
 		}
-		s := n.erasure.spaces[l]
 		isBoot := s == nil
 		if isBoot {
 			s = n.erasure.add(l)
@@ -93,6 +98,9 @@ func (n *Node) followErasures() {
 		if !s.asking && n.rights.Erasures(l).MayHaveWithheld() {
 			s.asking, s.known, s.inVain = true, uint32(l.Count()), 0
 			host{n}.After("request-payloads", timing.Retry, func() { n.askForWithheld(s) })
+		}
+		if !s.asking {
+			s.settled = inputs
 		}
 	}
 }
@@ -316,6 +324,9 @@ func (h host) DeletedText(s *kit.Space, document op.Element) trash.DeletedText {
 func (h host) RestoredText(s *kit.Space, document op.Element) trash.RestoredText {
 	return editor.ReadDeletedText(s, document).WasRestoredBy
 }
+
+// ShownBlock implements kit.Editor.
+func (h host) ShownBlock(s *kit.Space, e op.Element) kit.ShownBlock { return editor.ShownBlock(s, e) }
 
 // LacksEffect implements trash.Host.
 func (h host) LacksEffect(log *journal.Log, entry uint32) bool { return h.n.isVoid(log, entry) }

@@ -71,6 +71,11 @@ func (h *readOnlyHost) Indexes(log *journal.Log) *[]kit.Index {
 	return &n.inspected.indexes
 }
 
+// ShownBlock implements kit.Editor.
+func (h *readOnlyHost) ShownBlock(s *kit.Space, e op.Element) kit.ShownBlock {
+	return host{h.n}.ShownBlock(s, e)
+}
+
 func (h *readOnlyHost) Identity() op.Key                    { return h.user }
 func (h *readOnlyHost) Role(log *journal.Log) op.Role       { return h.n.rights.Role(log, h.user) }
 func (h *readOnlyHost) Schema() uint64                      { return h.n.cfg.Kernel.Schema }

@@ -1,5 +1,5 @@
 about: A subscribed view keeps the old title and state of a link's target in another space.
-file: node/internal/apps/kit/other_spaces.go
+file: node/internal/apps/kit/far_targets.go
 find: if now != target.shown {
 replace: if now.Element != target.shown.Element {
 scenario: linked-spaces

@@ -56,7 +56,8 @@ type Graph struct {
 
 	unlinked map[uint32]uint32 // how many relations each element has lost; see EndsMark
 
-	changes      uint64   // see Changes
+	changes      uint64 // see Changes
+	recent       recentChanges
 	changed      []uint32 // elements changed since the last Drain
 	changedSet   bitset   // the same, as a set
 	watches      []*Watch
@@ -303,6 +304,7 @@ func (g *Graph) touch(e uint32) {
 // notify queues an element for the subscriptions, if there are any.
 func (g *Graph) notify(e uint32) {
 	g.changes++
+	g.recent.add(e)
 	if len(g.watches) > 0 && g.changedSet.add(e) {
 		g.changed = append(g.changed, e)
 	}

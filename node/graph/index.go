@@ -319,5 +319,8 @@ func (g *Graph) compare(a, b uint32) int {
 func (g *Graph) compareCreation(a, b uint32) int {
 	x, m := g.origin(a)
 	y, n := g.origin(b)
-	return cmp.Or(cmp.Compare(x.Clock, y.Clock), m.Element.Compare(n.Element))
+	if x.Clock != y.Clock {
+		return cmp.Compare(x.Clock, y.Clock)
+	}
+	return m.Element.Compare(n.Element)
 }

@@ -191,11 +191,13 @@ func (g *Graph) candidates(p *selector) (found []uint32) {
 
 // follow returns the distinct elements that a traversal step reaches.
 func (g *Graph) follow(from []uint32, s *hop) (found []uint32) {
-	seen := map[uint32]bool{}
+	seen := make(map[uint32]bool, len(from))
+	var ends []uint32
 	for range s.maxDepth {
 		var next []uint32
 		for _, e := range from {
-			for _, to := range g.neighbours(e, s) {
+			ends = g.appendNeighbours(ends[:0], e, s)
+			for _, to := range ends {
 				if !seen[to] {
 					seen[to] = true
 					next = append(next, to)
@@ -214,11 +216,11 @@ func (g *Graph) follow(from []uint32, s *hop) (found []uint32) {
 	return found
 }
 
-// neighbours returns the other ends of the element's relations that match a step.
-func (g *Graph) neighbours(e uint32, s *hop) (ends []uint32) {
+// appendNeighbours appends the other ends of the element's relations that match a step.
+func (g *Graph) appendNeighbours(ends []uint32, e uint32, s *hop) []uint32 {
 	l := g.links(e)
 	if !g.spend(1 + len(l.in) + len(l.out)) {
-		return nil
+		return ends
 	}
 	wanted := func(r uint32) bool { return s.relation == "" || g.typeOf(r) == s.relation }
 	if s.out {

@@ -30,6 +30,35 @@ func (g *Graph) Unsubscribe(w *Watch) {
 // Changes returns a number that grows whenever a subscription to all elements would be notified, even if there is none.
 func (g *Graph) Changes() uint64 { return g.changes }
 
+// recentChanges holds the elements behind the last increments of Changes. It stays empty until a reader asks for them.
+type recentChanges struct {
+	isKept   bool
+	elements []uint32
+}
+
+// maxRecent bounds recentChanges. A reader that falls behind by half as many reads everything again.
+const maxRecent = 1024
+
+func (r *recentChanges) add(e uint32) {
+	if len(r.elements) == maxRecent {
+		r.elements = slices.Delete(r.elements, 0, maxRecent/2)
+	}
+	if r.isKept {
+		r.elements = append(r.elements, e)
+	}
+}
+
+// ChangedSince returns the elements that have changed since Changes returned a number, possibly with repetitions. ok is false if
+// the graph no longer knows them, or did not keep them yet. Unlike a Watch, its reader need not say when it has gone.
+func (g *Graph) ChangedSince(changes uint64) (changed []op.Element, ok bool) {
+	g.recent.isKept = true
+	kept := g.recent.elements
+	if g.changes-changes > uint64(len(kept)) {
+		return nil, false
+	}
+	return g.ids(kept[len(kept)-int(g.changes-changes):]), true
+}
+
 // Take returns the elements that Drain has delivered to the subscription since the last Take, in order of change.
 func (w *Watch) Take() []op.Element {
 	c := w.changed

@@ -44,6 +44,7 @@ const (
 	GoalCreators
 	LinksBetweenSpaces
 	Operands
+	LinksToBlocks
 
 	Checkpoints
 	Erasure
@@ -113,6 +114,7 @@ var table = [count]Row{
 	GoalCreators:           {"GoalCreators", 6, 1},
 	LinksBetweenSpaces:     {"LinksBetweenSpaces", 6, 1},
 	Operands:               {"Operands", 6, 1},
+	LinksToBlocks:          {"LinksToBlocks", 6, 1},
 
 	Checkpoints:       {"Checkpoints", 6, 3},
 	Erasure:           {"Erasure", 6, 3},

@@ -46,6 +46,7 @@ const (
 	GoalCreators
 	LinksBetweenSpaces
 	Operands
+	LinksToBlocks
 
 	Checkpoints
 	Erasure
@@ -115,6 +116,7 @@ var table = [count]Row{
 	GoalCreators:           {"GoalCreators", 6, op.CharterV1, "After v0.5, the views of Goals show creators"},
 	LinksBetweenSpaces:     {"LinksBetweenSpaces", 6, op.CharterV1, "After v0.6, a [link](apps.md#links-between-spaces) can name an element of another space"},
 	Operands:               {"Operands", 6, op.CharterV1, "After v0.7, private tasks have [kept operands](operands.md) and longer sides"},
+	LinksToBlocks:          {"LinksToBlocks", 6, op.CharterV1, "After v0.7, a link shows a block [as its document does](apps/editor.md#links-to-blocks)"},
 
 	Checkpoints:       {"Checkpoints", 6, op.CharterV3, "[Checkpoints](checkpoints.md), and final replies"},
 	Erasure:           {"Erasure", 6, op.CharterV3, "[Erasure](erasure.md) of deleted text"},

@@ -14,12 +14,19 @@ type project struct {
 	tasks   []apps.ID
 	arcs    []apps.Arc
 
-	starts, tails, layers map[apps.ID]int64 // results so far
+	starts, tails, layers map[apps.ID]int64     // results so far
+	parts                 map[apps.ID][]apps.ID // see within
 }
 
 func newProject(s *apps.Scene, f apps.Values) project {
 	tasks := s.All("Task")
-	return project{s, f, tasks, s.Arcs(tasks, "depends_on"), map[apps.ID]int64{}, map[apps.ID]int64{}, map[apps.ID]int64{}}
+	p := project{s, f, tasks, s.Arcs(tasks, "depends_on"), map[apps.ID]int64{}, map[apps.ID]int64{}, map[apps.ID]int64{}, map[apps.ID][]apps.ID{}}
+	for _, t := range tasks {
+		for _, whole := range slices.Compact([]apps.ID{p.parent(t), p.goalOf(t)}) {
+			p.parts[whole] = append(p.parts[whole], t)
+		}
+	}
+	return p
 }
 
 func render(view func(project) apps.Object) func(*apps.Scene, apps.Values) apps.Object {
@@ -76,7 +83,10 @@ func (p project) goalOf(task apps.ID) apps.ID {
 
 // within returns the tasks of a goal or a milestone.
 func (p project) within(e apps.ID) []apps.ID {
-	return apps.Where(p.tasks, func(t apps.ID) bool { return p.Is(e) && (p.parent(t) == e || p.goalOf(t) == e) })
+	if !p.Is(e) {
+		return nil
+	}
+	return slices.Clone(p.parts[e])
 }
 
 // scope returns the tasks that the request is about.

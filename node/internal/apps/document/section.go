@@ -25,3 +25,27 @@ func SectionOf(source Source, schema uint64, heading op.Element) (op.Element, bo
 	}
 	return heading, false
 }
+
+// EditedBy returns the document whose text or structure an operation changes. That is also the document of the blocks that it
+// creates, and of the Sections to which it gives titles.
+func EditedBy(o *op.Operation) (document op.Element, found bool) {
+	for i := range o.Mutations {
+		m := &o.Mutations[i]
+		if m.Code == op.Text && m.Prop == Body || m.Code == op.SetAdd && m.Prop == LongMarks {
+			return m.Element, true
+		}
+	}
+	return document, false
+}
+
+// BlockFor is the reverse of SectionOf. It returns the leaf for which a later Section stands, and any other vertex itself.
+func BlockFor(source Source, e op.Element) op.Element {
+	v := readVertex(source, e)
+	if v == nil || v.Type != Heading {
+		return e
+	}
+	if leaf := readVertex(source, v.parent); leaf != nil && HoldsText(leaf.Type) {
+		return leaf.id
+	}
+	return e
+}

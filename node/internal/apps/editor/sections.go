@@ -2,6 +2,7 @@ package editor
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/document"
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
@@ -17,6 +18,30 @@ func sectionOf(s *kit.Space, b *document.Block) (op.Element, bool) {
 	return document.SectionOf(s.Graph, s.Schema(), b.ID)
 }
 
+// ShownBlock implements kit.Editor.
+func ShownBlock(s *kit.Space, e op.Element) kit.ShownBlock {
+	doc, _ := document.EditedBy(s.Creation(e))
+	shown := kit.ShownBlock{Document: doc, State: "deleted"}
+	if s.TypeOf(doc) != document.DocumentType {
+		return shown
+	}
+	main := mainLine(doc).snapshot(s, false)
+	b := main.Find(e)
+	if b == nil {
+		e = document.BlockFor(s.Graph, e)
+		b = main.Find(e)
+	}
+	switch {
+	case b != nil && b.Type == document.Heading:
+		shown.State, shown.IsHeading, shown.Title = "live", true, b.Text
+	case b != nil:
+		shown.State = "live"
+	case slices.Contains(main.layout.Hidden, e.Op()):
+		shown.State = "missing"
+	}
+	return shown
+}
+
 // provideSection gives a heading a Section with its title, if it lacks one.
 func provideSection(s *kit.Space, d *kit.Draft, b *document.Block) {
 	if b.Type != document.Heading || len(d.Mutations) >= maxSectionMutations || s.TypeOf(b.ID) == document.DocumentType {
@@ -30,7 +55,7 @@ func provideSection(s *kit.Space, d *kit.Draft, b *document.Block) {
 	}
 }
 
-// retitle keeps the title of a Section, which links to it show, equal to its heading in the main line.
+// retitle keeps the title of a Section, which the links of older nodes show, equal to its heading in the main line.
 func (e *blockEdit) retitle(b *document.Block, text string) {
 	section, live := sectionOf(e.space, b)
 	if e.onMain() && live {
@@ -38,7 +63,7 @@ func (e *blockEdit) retitle(b *document.Block, text string) {
 	}
 }
 
-// retire deletes the Section of a heading that leaves the main line, so that links to it say so.
+// retire deletes the Section of a heading that leaves the main line, which ends its locks, and older nodes' links to it.
 func (e *blockEdit) retire(b *document.Block) {
 	section, live := sectionOf(e.space, b)
 	if e.onMain() && live && len(e.draft.Mutations) < maxSectionMutations {

@@ -3,6 +3,8 @@ package goals
 import (
 	"slices"
 
+	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/kit"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -16,7 +18,7 @@ func viewGoals(s *kit.Space, a kit.Args) kit.Object {
 		}
 	}
 	return kit.Object{
-		"goals":     kit.Each(kit.Trailing(a, s.All(goalType)), func(e op.Element) kit.Object { return c.goal(s, e) }),
+		"goals":     kit.Each(kit.Trailing(a, s.All(goalType)), func(e op.Element) cbor.RawMessage { return c.goal(s, e) }),
 		"events":    events(s, kit.Trailing(a, s.All(eventType))),
 		"resources": kit.Each(kit.Trailing(a, s.All(resourceType)), func(e op.Element) kit.Object { return resource(s, e) }),
 		"tasks":     len(c.tasks), "suspended": suspended,
@@ -32,10 +34,13 @@ func viewProgress(s *kit.Space, a kit.Args) kit.Object {
 	return view
 }
 
-func (c *schedule) goal(s *kit.Space, e op.Element) kit.Object {
-	return withCreator(s, e, kit.Object{
-		"goal": e, "title": s.Text(e, "title"), "priority": s.Int(e, "priority", 0, maxPriority), "progress": c.progress(s, e),
-		"links": s.Links(e), "hints": s.Hints(e),
+func (c *schedule) goal(s *kit.Space, e op.Element) cbor.RawMessage {
+	progress := c.progress(s, e)
+	return kit.CardWith(s, "goal", e, progress, func() kit.Object {
+		return withCreator(s, e, kit.Object{
+			"goal": e, "title": s.Text(e, "title"), "priority": s.Int(e, "priority", 0, maxPriority), "progress": progress,
+			"links": s.Links(e), "hints": s.Hints(e),
+		})
 	})
 }
 
@@ -58,8 +63,20 @@ func (c *schedule) milestones(s *kit.Space, a kit.Args) []kit.Object {
 	})
 }
 
+type progressCard struct {
+	Status   string `cbor:"status"`
+	Tasks    int    `cbor:"tasks"`
+	Done     int    `cbor:"done"`
+	Work     int64  `cbor:"work"`
+	WorkDone int64  `cbor:"work_done"`
+	Percent  int64  `cbor:"percent"`
+	Deadline int64  `cbor:"deadline"`
+	Finish   int64  `cbor:"finish"`
+	Late     bool   `cbor:"late"`
+}
+
 // progress sums up the tasks of a goal or a milestone.
-func (c *schedule) progress(s *kit.Space, e op.Element) kit.Object {
+func (c *schedule) progress(s *kit.Space, e op.Element) progressCard {
 	parts, status, finished := c.parts[e], planned, 0
 	var work, workDone int64
 	for _, i := range parts {
@@ -77,9 +94,9 @@ func (c *schedule) progress(s *kit.Space, e op.Element) kit.Object {
 		status = done
 	}
 	deadline, finish := s.Int(e, "deadline", 0, maxDate), c.end(parts)
-	return kit.Object{
-		"status": status, "tasks": len(parts), "done": finished, "work": work, "work_done": workDone, "percent": 100 * workDone / max(work, 1),
-		"deadline": deadline, "finish": finish, "late": finished < len(parts) && misses(finish, deadline),
+	return progressCard{
+		Status: status, Tasks: len(parts), Done: finished, Work: work, WorkDone: workDone, Percent: 100 * workDone / max(work, 1),
+		Deadline: deadline, Finish: finish, Late: finished < len(parts) && misses(finish, deadline),
 	}
 }
 

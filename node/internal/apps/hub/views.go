@@ -169,7 +169,9 @@ func (p *page) render(s *kit.Space, x *index, events []row, limit int) {
 		agents.add(e.groups.agent, 1)
 		subjects.add(e.groups.subject, x.score(e, int(ages[i])))
 	}
-	live := func(e op.Element) bool { return kit.Memo(s, "is shown", e, func() bool { return s.IsShown(e) }) }
+	live := func(e op.Element) bool {
+		return kit.Memo(s, "is shown", e, func() bool { return s.Describe(e).State == "live" })
+	}
 	if p.fields == nil {
 		p.fields = kit.Object{}
 	}

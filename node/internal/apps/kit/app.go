@@ -83,6 +83,8 @@ type instance struct {
 type shared struct {
 	caches  map[*journal.Log]*cache // of the spaces that have a subscription
 	encoder codec.ViewEncoder
+
+	memoDocuments, plainDocuments *instance // see forDocuments; nil until they are needed
 }
 
 func newInstance(h module.Host, app string) *instance {

@@ -41,12 +41,14 @@ type Description struct {
 	Title   string     `cbor:"title"` // the first of the registers title, name and text that has one
 }
 
-// Describe describes an element. A part of a deleted one counts as deleted.
+// Describe describes an element. A part of a deleted one counts as deleted, and a block is as its document shows it.
 func (s *Space) Describe(e op.Element) Description {
 	d := Description{Element: e, State: "missing"}
 	switch t := s.statusOf(e); {
 	case t.created == nil || t.relation:
-	case !s.IsShown(e):
+	case s.describesFromDocument(t):
+		return s.describeBlock(e)
+	case !s.isShown(e):
 		d.State = "deleted"
 	default:
 		d.State, d.Type, d.App = "live", t.kind, AppOf(t.kind)
@@ -58,11 +60,16 @@ func (s *Space) Describe(e op.Element) Description {
 // TitleOf returns Description.Title, given a function that reads an element's registers.
 func TitleOf(text func(prop string) string) string {
 	for _, prop := range []string{"title", "name", "text"} {
-		if title := []rune(text(prop)); len(title) > 0 {
-			return string(title[:min(len(title), maxTitle)])
+		if title := text(prop); title != "" {
+			return shortTitle(title)
 		}
 	}
 	return ""
+}
+
+func shortTitle(text string) string {
+	title := []rune(text)
+	return string(title[:min(len(title), maxTitle)])
 }
 
 // Summary returns the encoded Description of an element.

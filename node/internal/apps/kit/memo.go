@@ -22,6 +22,25 @@ func (s *Space) Card(name string, e op.Element, render func() Object) cbor.RawMe
 	return Memo(s, name, e, func() cbor.RawMessage { return s.Encode(render()) })
 }
 
+// CardWith is Card for one that also shows a value which the caller has computed, such as a sum over many elements. It is rendered
+// again only if that value differs, and not whenever something behind it changes. What render reads through the space must not
+// depend on the value: the memos that have read the card with another value stay valid, and rely on the same cells.
+func CardWith[V comparable](s *Space, name string, e op.Element, value V, render func() Object) cbor.RawMessage {
+	type card struct {
+		value   V
+		encoded cbor.RawMessage
+	}
+	compute := func() card { return card{value, s.Encode(render())} }
+	if s.cache == nil {
+		return compute().encoded
+	}
+	m := memoIn[card](s.cache, s.scope, name, e)
+	if m.value.value != value {
+		m.holder = nil
+	}
+	return m.get(s.cache, compute).encoded
+}
+
 // sharedCard is Card for a value that is the same in all applications.
 func sharedCard[T any](s *Space, name string, e op.Element, render func() T) cbor.RawMessage {
 	compute := func() cbor.RawMessage { return s.Encode(render()) }

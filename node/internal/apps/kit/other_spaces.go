@@ -3,7 +3,6 @@ package kit
 import (
 	"bytes"
 
-	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -90,83 +89,4 @@ func describeIn(other *Space, e op.Element) Description {
 		return Description{Element: e, State: "elsewhere"}
 	}
 	return other.Describe(e)
-}
-
-// describeFar describes the target of a link into another space, and records that the caller depends on the result.
-func (s *Space) describeFar(end farEnd) Description {
-	if s.cache == nil {
-		return describeIn(s.readOther(end.Space), end.Element)
-	}
-	space := s.cache.linkedSpace(s, end.Space)
-	target := space.byElement[end.Element]
-	if target == nil {
-		target = &farTarget{shown: describeIn(s.readOther(end.Space), end.Element)}
-		space.byElement[end.Element] = target
-		space.targets = append(space.targets, target)
-	}
-	s.cache.read(&target.cell)
-	return target.shown
-}
-
-// linkedSpace is what a cache has read from another space.
-type linkedSpace struct {
-	id        op.SpaceID
-	stamp     spaceStamp // when the targets were last compared
-	targets   []*farTarget
-	byElement map[op.Element]*farTarget
-}
-
-// farTarget is the description of an element of another space.
-type farTarget struct {
-	cell
-	shown Description
-}
-
-// spaceStamp changes whenever a description may. It is zero for a space that the user cannot read. Unlike a graph.Watch, it
-// leaves nothing behind in the other space when the cache is dropped.
-type spaceStamp struct {
-	graph   *graph.Graph
-	changes uint64
-	charter op.CharterVersion
-}
-
-func stampOf(other *Space) spaceStamp {
-	if other == nil {
-		return spaceStamp{}
-	}
-	return spaceStamp{other.graph, other.graph.Changes(), other.CharterVersion()}
-}
-
-// linkedSpace returns what the cache has read from a space, which it adds if necessary.
-func (c *cache) linkedSpace(s *Space, id op.SpaceID) *linkedSpace {
-	space := c.linkedByID[id]
-	if space != nil {
-		return space
-	}
-	if c.linkedByID == nil {
-		c.linkedByID = map[op.SpaceID]*linkedSpace{}
-	}
-	space = &linkedSpace{id: id, stamp: stampOf(s.readOther(id)), byElement: map[op.Element]*farTarget{}}
-	c.linkedByID[id] = space
-	c.linked = append(c.linked, space)
-	return space
-}
-
-// updateLinked invalidates the memos that have read an earlier description of an element of another space.
-func (c *cache) updateLinked(s *Space) {
-	for _, space := range c.linked {
-		other := s.readOther(space.id)
-		stamp := stampOf(other)
-		if stamp == space.stamp {
-			continue
-		}
-		space.stamp = stamp
-		for _, target := range space.targets {
-			now := describeIn(other, target.shown.Element)
-			if now != target.shown {
-				target.shown = now
-				target.invalidate()
-			}
-		}
-	}
 }

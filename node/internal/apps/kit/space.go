@@ -29,7 +29,8 @@ type Space struct {
 	scope *scope // the application's part of the cache
 
 	instance *instance
-	isolated bool // it shows nothing of other spaces; it then has no cache
+	isolated bool   // it shows nothing of other spaces; it then has no cache
+	reads    *reads // if not nil, it collects the elements that a space without a cache has read
 }
 
 // Edge is a live relation, and the live vertex at its far end.
@@ -37,6 +38,7 @@ type Edge struct{ Relation, Vertex op.Element }
 
 // statusOf returns the status of an element, even of a deleted one.
 func (s *Space) statusOf(e op.Element) status {
+	s.reads.add(e)
 	if s.cache == nil || s.cache.computing == nil && s.cache.find(&e) == nil { // an Index asks about every new element
 		return statusOf(s.graph, &e)
 	}
@@ -102,6 +104,7 @@ func isAmong(vertexType string, types []string) bool {
 // allEdges is like edges, but also has the relations whose far ends are not live.
 func (s *Space) allEdges(e op.Element, relation string, d direction) (edges []Edge) {
 	if s.cache == nil {
+		s.reads.add(e)
 		return edgesOf(s.graph, e, relation, d)
 	}
 	for _, l := range s.linksAt(e, relation, d) {

@@ -72,8 +72,8 @@ func (s *Space) IsDeletedRoom(scope op.Scope) bool {
 	return !scope.IsZero() && feature.Trash.InCharter(s.CharterVersion()) && s.WasA(op.Element(scope), "Room")
 }
 
-// IsShown reports whether a vertex is live and, from the release with the trash on, no part of a deleted one.
-func (s *Space) IsShown(e op.Element) bool {
+// isShown reports whether a vertex is live and, from the release with the trash on, no part of a deleted one.
+func (s *Space) isShown(e op.Element) bool {
 	switch vertexType := s.TypeOf(e); {
 	case vertexType == "":
 		return false

@@ -97,6 +97,9 @@ func (a *agenda) follow(r *remains, n uint32, touched []op.Element) []op.Element
 		if subject := subjectOf(o, p); p.Hole != op.NoHole && subject.Op() != o.ID {
 			a.edits[subject] = withEntry(a.edits[subject], n)
 		}
+		if p.Hole == op.RegisterHole && o.Mutations[p.Mutation].Prop == document.Title {
+			a.followTitle(o, n)
+		}
 	}
 	for _, source := range op.SourcesOf(o) {
 		a.derived[source] = withEntry(a.derived[source], n)
@@ -105,6 +108,13 @@ func (a *agenda) follow(r *remains, n uint32, touched []op.Element) []op.Element
 		touched = a.appendTouched(r, o.Kind, &o.Mutations[i], touched)
 	}
 	return touched
+}
+
+// followTitle counts an entry with a heading's title among the edits of its document, on which the verdict on that depends.
+func (a *agenda) followTitle(o *op.Operation, n uint32) {
+	if doc, found := document.EditedBy(o); found && doc.Op() != o.ID {
+		a.edits[doc] = withEntry(a.edits[doc], n)
+	}
 }
 
 // withEntry adds an entry to an ascending set.
@@ -159,8 +169,14 @@ func (a *agenda) followList(r *remains, n uint32, touched []op.Element) []op.Ele
 			continue
 		}
 		a.add(target)
-		if o := r.plain.Op(target); id.Index() < len(o.Payloads) {
-			subjects[subjectOf(o, &o.Payloads[id.Index()])] = true
+		o := r.plain.Op(target)
+		if id.Index() >= len(o.Payloads) {
+			continue
+		}
+		p := &o.Payloads[id.Index()]
+		subjects[subjectOf(o, p)] = true
+		if doc, isTitle := r.documentOfTitle(o, p); isTitle {
+			subjects[doc] = true
 		}
 	}
 	for _, e := range sortedElements(subjects) {

@@ -19,6 +19,7 @@ import (
 // Host is what erasure needs from the node.
 type Host interface {
 	module.Host
+	kit.Editor
 	// Plaintext returns the operations of a log, with their bodies decrypted where the node has read them.
 	Plaintext(*journal.Log) graph.Log
 	// DeletedText reads a live document.
@@ -56,6 +57,7 @@ type remains struct {
 	examines  func(doc op.Element) bool
 	documents map[op.Element]DeletedText
 	spaceFor  func(doc op.Element) *kit.Space // through which a document is read
+	readers   map[op.Element]*kit.Space       // its results
 }
 
 // readRemains reads a space. It decides on the text of only those live documents that examines accepts.
@@ -72,6 +74,7 @@ func newRemains(h Host, log *journal.Log, examines func(doc op.Element) bool) *r
 	return &remains{
 		bin: b, host: h, plain: h.Plaintext(log), outlook: b.Roster().Erasures().Outlook(),
 		examines: examines, documents: map[op.Element]DeletedText{}, spaceFor: func(op.Element) *kit.Space { return b.Space },
+		readers: map[op.Element]*kit.Space{},
 	}
 }
 
@@ -151,9 +154,8 @@ func (r *remains) verdictOn(p payload) verdict {
 		return r.verdictOnRun(p)
 	case op.SourcesOf(p.op) != nil:
 		return verdictOf(r.outlivesSource(p))
-	case p.Hole == op.RegisterHole && p.op.Mutations[p.Mutation].Prop == document.Title && r.TypeOf(p.subject) == document.SectionType:
-		current, _ := r.graph.Register(p.subject, document.Title) // a heading's title only copies its text
-		return verdictOf(string(current) != string(p.op.Mutations[p.Mutation].Value))
+	case r.isTitle(p.op, p.Payload):
+		return r.verdictOnTitle(p)
 	}
 	return inUse
 }
@@ -175,9 +177,17 @@ func (r *remains) isInvalidated(p payload) bool {
 // document returns the deleted text of a document, or nil if it is not examined.
 func (r *remains) document(doc op.Element) DeletedText {
 	if r.documents[doc] == nil && r.examines(doc) && r.TypeOf(doc) == document.DocumentType {
-		r.documents[doc] = r.host.DeletedText(r.spaceFor(doc), doc)
+		r.documents[doc] = r.host.DeletedText(r.readerOf(doc), doc)
 	}
 	return r.documents[doc]
+}
+
+// readerOf returns the same space for each call about a document, which is therefore read once.
+func (r *remains) readerOf(doc op.Element) *kit.Space {
+	if r.readers[doc] == nil {
+		r.readers[doc] = r.spaceFor(doc)
+	}
+	return r.readers[doc]
 }
 
 func (r *remains) verdictOnRun(p payload) verdict {
@@ -212,12 +222,18 @@ func (r *remains) hasReadRun(hint payload, state rights.PayloadState) bool {
 	if v, _ := r.graph.Get(hint.subject); v.Type != kit.Hint {
 		return false
 	}
+	return slices.ContainsFunc(op.SourcesOf(hint.op), func(source op.Source) bool { return r.mayQuoteRun(hint, source, state) })
+}
+
+// mayQuoteRun reports whether the author of a payload may have seen a run of a document that has since reached a state.
+func (r *remains) mayQuoteRun(p payload, doc op.Source, state rights.PayloadState) bool {
 	r.readListedRuns()
-	for _, source := range op.SourcesOf(hint.op) {
-		for _, run := range slices.Backward(r.runs.byDocument[source]) {
-			if r.outlook(run.id) >= state && !r.InPastOf(run.list, hint.op.ID) && r.InPastOf(run.id.Op(), hint.op.ID) {
-				return true
-			}
+	for _, run := range slices.Backward(r.runs.byDocument[doc]) {
+		if r.outlook(run.id) < state || r.InPastOf(run.list, p.op.ID) {
+			continue
+		}
+		if run.id.Op() == p.op.ID || r.InPastOf(run.id.Op(), p.op.ID) {
+			return true
 		}
 	}
 	return false
@@ -285,7 +301,7 @@ func (b bin) isPastRestoring(e op.Element, outlook func(op.PayloadID) rights.Pay
 // that, and nothing is left to restore it for.
 func (r *remains) followsErased(p payload) bool {
 	isLateEdit := p.Hole == op.RegisterHole && r.gone[p.subject] && r.isPastRestoring(p.subject, r.outlook)
-	if isLateEdit || r.hasReadRun(p, rights.Erased) || r.quotesErasedRoom(p) {
+	if isLateEdit || r.hasReadRun(p, rights.Erased) || r.quotesErasedRoom(p) || r.titleQuotesErased(p) {
 		return true
 	}
 	return r.graph.IsRetracted(p.subject) && slices.ContainsFunc(r.graph.Deletions(p.subject), func(o *op.Operation) bool {

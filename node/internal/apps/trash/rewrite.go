@@ -31,7 +31,7 @@ func (w *Sweeper) Rewrites(h Host, log *journal.Log, erased []uint32, device op.
 	for _, p := range s.lastCopies(erased) {
 		bringsBack := func(restoration *op.Operation) bool { return documents.bringsBack(restoration, p) }
 		switch {
-		case !slices.ContainsFunc(s.restorationsInTime(p, device), bringsBack):
+		case !slices.ContainsFunc(s.restorationsInTime(p, device), bringsBack), s.isOutdatedTitle(p):
 		case p.Hole == op.TextHole:
 			if runs[p.subject] == nil {
 				runs[p.subject] = map[op.ID][]*op.Payload{}

@@ -11,12 +11,15 @@ import (
 // may come from a restorer who cannot read the room: see restoredUnread.
 const maxObjections = 2
 
-// isDisputed reports whether a reader insists on a payload that goes only with a deleted room. v0.4 takes such text to be in use,
-// so the two would answer each other for ever. The next boot tries again, in case that reader has been updated.
+// isDisputed reports whether a reader insists on a payload that goes only with a deleted room, or on a heading's title. Older nodes
+// take such text to be in use, so the two would answer each other for ever. The next boot tries again, in case that reader has been updated.
 func (s sight) isDisputed(p payload) bool {
 	keeps := slices.DeleteFunc(s.listsOf(p, op.KeepPayloads), func(keep uint32) bool { return keep < s.firstNew })
 	if len(keeps) < maxObjections {
 		return false
+	}
+	if s.isKeptByOlderNodes(p) {
+		return true
 	}
 	causes := s.deletedAround(p)
 	for _, e := range causes {

@@ -96,6 +96,9 @@ func (w *Sweeper) Sweep(h Host, log *journal.Log) []op.Draft {
 		}
 		w.agenda.add(p.entry) // the list may never be saved
 		busy[p.subject] = true
+		if doc, isTitle := r.documentOfTitle(p.op, p.Payload); isTitle {
+			busy[doc] = true
+		}
 	}
 	keep = append(keep, sight.restoredUnread(unread)...)
 	drafts := slices.Concat(op.KeepPayloads.Drafts(keep), op.EraseNow.Drafts(now), op.ScheduleErasure.Drafts(schedule))

@@ -27,6 +27,8 @@ type App struct {
 
 	// Critical, in the one application that has goals, reports whether a task is on a critical path of its goal from a day on.
 	Critical func(s *Scene, task ID, today int64) bool
+	// Blocks is set in the one application that has documents.
+	Blocks BlockReader
 
 	// NewOracle, if not nil, returns the checks of the application's views for one run. It declares their properties in
 	// the table of the convergence checker.
@@ -99,6 +101,7 @@ type Catalog struct {
 	model.Vocabulary
 	Apps     []App
 	Critical func(s *Scene, task ID, today int64) bool // see App; nil if none has it
+	Blocks   BlockReader                               // likewise
 	rows     map[string]Row
 }
 
@@ -117,6 +120,9 @@ func NewCatalog(list ...App) *Catalog {
 		c.Lenses = append(c.Lenses, app.Lenses...)
 		if app.Critical != nil {
 			c.Critical = app.Critical
+		}
+		if app.Blocks != nil {
+			c.Blocks = app.Blocks
 		}
 		for _, name := range slices.Sorted(maps.Keys(app.Kinds)) {
 			if _, taken := c.Kinds[name]; taken {

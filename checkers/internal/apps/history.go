@@ -55,7 +55,7 @@ func (s *Scene) Without(ops []*model.Operation) *Scene {
 		return nil
 	}
 	intact := NewScene(s.History, graph, s.Key)
-	intact.Limits, intact.Release = s.Limits, s.Release
+	intact.takeBuild(s)
 	return intact
 }
 

@@ -91,6 +91,7 @@ func (s *Scene) withOnly(ops []*model.Operation) *Scene {
 	earlier.Graph.IgnoresDeleted = s.Graph.IgnoresDeleted
 	earlier.Wall = s.Wall
 	earlier.Limits = s.Limits
+	earlier.blocks = s.blocks
 	earlier.Others = s.Others
 	return earlier
 }

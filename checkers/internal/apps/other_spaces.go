@@ -48,7 +48,7 @@ func (s *Scene) farSummary(space decode.Key, e ID) (summary Object, isCertain bo
 	if other == nil || other.Role == 0 {
 		return elsewhere, isCertain
 	}
-	other.Limits, other.Release = s.Limits, s.Release
+	other.takeBuild(s)
 	return other.Summary(e), isCertain
 }
 

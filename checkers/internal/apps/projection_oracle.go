@@ -15,7 +15,7 @@ import (
 )
 
 // SharedProperties are those that hold for the views of all projections.
-type SharedProperties struct{ roles, links, farLinks *report.Property }
+type SharedProperties struct{ roles, links, farLinks, blockLinks *report.Property }
 
 // DeclareSharedProperties declares them.
 func DeclareSharedProperties(t *report.Table) SharedProperties {
@@ -24,6 +24,8 @@ func DeclareSharedProperties(t *report.Table) SharedProperties {
 		links: t.Safety("app-links", "Wherever a view refers to an element of any application, it says whether that is live, deleted or missing."),
 		farLinks: t.Safety("links-between-spaces",
 			"A link shows the title and state of an element of another space if the host has that space and the user a role there. Otherwise, and to agents, it says elsewhere."),
+		blockLinks: t.Safety("links-to-blocks",
+			"Wherever a view refers to a block of a document, that is live exactly while the document shows it, and a heading's title is its present text."),
 	}
 }
 
@@ -34,13 +36,14 @@ type ProjectionOracle struct {
 	spec       *Projection
 	history    *model.History
 	shared     SharedProperties
+	blocks     BlockReader
 	invariants []*report.Property // as in spec
 }
 
 // NewChecks returns the oracle for one run, and declares its properties.
-func (p *Projection) NewChecks(h *model.History, shared SharedProperties, t *report.Table) *ProjectionOracle {
+func (p *Projection) NewChecks(h *model.History, shared SharedProperties, blocks BlockReader, t *report.Table) *ProjectionOracle {
 	o := &ProjectionOracle{
-		spec: p, history: h, shared: shared,
+		spec: p, history: h, shared: shared, blocks: blocks,
 		Views:    t.Safety(p.Name+"-views", "Each view of the application "+p.Name+" equals the one that is rebuilt from the host's operations."),
 		Requests: t.Safety(p.Name+"-requests", "A write of the application "+p.Name+" is accepted exactly if the host's state allows it, and has the requested effect."),
 	}
@@ -81,10 +84,16 @@ type expectedView struct {
 	added  []AddedField
 }
 
-func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene, reply []byte) expectedView {
-	spec, view := o.spec.Views[r.Kind], Object{"role": RoleName(s.Role)}
+// setBuild gives a scene the build that a request's host ran.
+func (o *ProjectionOracle) setBuild(s *Scene, r *model.Request) {
 	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
 	s.Release = truth.ReleaseIn(o.history.Truth.Host(r.Host), r.Life)
+	s.blocks = o.blocks.in(s.Release)
+}
+
+func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene, reply []byte) expectedView {
+	spec, view := o.spec.Views[r.Kind], Object{"role": RoleName(s.Role)}
+	o.setBuild(s, r)
 	if s.Role != 0 {
 		maps.Copy(view, spec.Render(s, As[Values](r.Body)))
 	}
@@ -121,6 +130,9 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 		o.checkInvariant(i, r, where, missed, func() string { return x.Check(s, r.Kind, f, got) })
 	}
 	o.checkFarLinks(where, r, s, reply)
+	if mayShowBlocks(want.fitted) || mayShowBlocks(reply) {
+		o.checkBlockSummaries(where, r, s, got, missed)
+	}
 	if bytes.Equal(want.fitted, reply) {
 		o.shared.links.CheckN(bytes.Count(reply, []byte("\x67element"))) // the rebuilt view has the right states
 		o.Views.Check()
@@ -153,8 +165,7 @@ func (o *ProjectionOracle) checkView(at time.Duration, r *model.Request, s *Scen
 // returns the scene with that operation, or the reason why it is not known.
 func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.Operation, after func() (*Scene, string)) {
 	w, f, where := o.spec.Writes[r.Kind], As[Values](r.Body), OnRequest(r.At, r).Space(r.Space)
-	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
-	s.Release = truth.ReleaseIn(o.history.Truth.Host(r.Host), r.Life)
+	o.setBuild(s, r)
 	s.write = r
 	where = where.Known(o.defectOfState(r, s))
 	why := w.denial(s, f)
@@ -182,7 +193,7 @@ func (o *ProjectionOracle) CheckWrite(r *model.Request, s *Scene, signed *model.
 			o.Requests.Skip(skip)
 			return
 		}
-		result.Limits, result.Release = s.Limits, s.Release
+		result.takeBuild(s)
 		o.Requests.Check()
 		if why := w.Effect(s, result, f, signed); why != "" {
 			where = where.Known(o.defectOfEffect(r, s, result, signed))

@@ -27,6 +27,7 @@ type Scene struct {
 	Role    int            // of Key; 0 for none
 	Limits  *truth.Limits  // of the host's build, in the scene of a request
 	Release truth.Release  // likewise
+	blocks  BlockReader    // likewise; nil if summaries do not read documents
 	write   *model.Request // that the host decided in the scene, or nil
 
 	countsLost bool // Uncommitted includes the writes that were never stored
@@ -86,6 +87,11 @@ func NewScene(h *model.History, g *views.Graph, key decode.Key) *Scene {
 	s := &Scene{History: h, Graph: g, User: g.Set.Authz.UserOf(key), Key: key}
 	s.Role = s.RoleOf(key)
 	return s
+}
+
+// takeBuild gives a scene the build of another one's host.
+func (s *Scene) takeBuild(from *Scene) {
+	s.Limits, s.Release, s.blocks = from.Limits, from.Release, from.blocks
 }
 
 // Schema returns the highest schema that the host knows. It is only for the scene of a request.
@@ -260,6 +266,10 @@ func (s *Scene) State(e ID) string {
 
 // Summary returns the description of an element of any application.
 func (s *Scene) Summary(e ID) Object {
+	if s.summarizesFromDocument(e) {
+		b := s.blocks(s, e)
+		return Object{"element": e, "state": b.State, "type": b.Type, "app": AppOf(b.Type), "title": s.asTitle(b.Heading)}
+	}
 	state, kind, title := s.ShownState(e), "", ""
 	if state == "live" {
 		kind, title = s.Type(e), s.Title(e)
@@ -272,7 +282,11 @@ func (s *Scene) Title(e ID) string {
 	if !s.Is(e) {
 		return ""
 	}
-	title := []rune(cmp.Or(s.Text(e, "title"), s.Text(e, "name"), s.Text(e, "text")))
+	return s.asTitle(cmp.Or(s.Text(e, "title"), s.Text(e, "name"), s.Text(e, "text")))
+}
+
+func (s *Scene) asTitle(text string) string {
+	title := []rune(text)
 	return string(title[:min(len(title), s.Limit(truth.TitleLength))])
 }
 

@@ -54,8 +54,11 @@ func (s *Scene) IsInDeleted(e ID) bool {
 	return slices.ContainsFunc(s.WithWholes(e)[1:], func(whole ID) bool { return !s.Is(whole) })
 }
 
-// ShownState is State as summaries show it, in which a part has gone with its whole.
+// ShownState is State as summaries show it, in which a part has gone with its whole, and a block is as in its document.
 func (s *Scene) ShownState(e ID) string {
+	if s.summarizesFromDocument(e) {
+		return s.blocks(s, e).State
+	}
 	hasGoneAlong := s.Is(e) && feature.Trash.InSchema(s.Schema()) && s.IsInDeleted(e)
 	if hasGoneAlong && s.showsPartsAsDeleted() {
 		return "deleted"

@@ -23,7 +23,7 @@ func (c *Checker) startOracles(t *report.Table) {
 			c.oracles[i] = newOracle(apps.Env{History: c.History, Shown: c.shown, Removals: &c.count.removals, Metric: c.Metric, CaptureScene: c.captureScene}, own)
 		}
 		if p := c.catalog.Apps[i].Projection; p != nil {
-			c.projections[i] = p.NewChecks(c.History, shared, own)
+			c.projections[i] = p.NewChecks(c.History, shared, c.catalog.Blocks, own)
 			c.oracles[i].Subscriptions = c.projections[i].Views
 		}
 	}

@@ -59,7 +59,8 @@ func (c *Checker) newAudit(space *model.Space, end sim.End) *audit {
 		clocks: map[sim.HostID]truth.Clock{}, void: map[decode.Key]bool{}, unauthorized: map[decode.Key]bool{},
 	}
 	a.writes = prose.WritesOf(space.ID, c.history.Requests,
-		eraseRequest, "revoke", "apply_block_op", "suggest_block_op", "undo_edit", "redo_edit", "restore_blocks", "save_version")
+		eraseRequest, "revoke", "apply_block_op", "suggest_block_op", "undo_edit", "redo_edit", "restore_blocks", "save_version",
+		"accept_suggestion", "merge_branch")
 	for i := range c.history.Truth.Hosts {
 		a.addHost(sim.HostID(i + 1))
 	}

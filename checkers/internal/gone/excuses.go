@@ -17,7 +17,7 @@ func declareExcuses(t *report.Table) excuses {
 		beforeUpgrade: t.Excuse("before-upgrade", "it was written before its space's upgrade"),
 		version:       t.Excuse("saved-version", "a saved version may show it"),
 		partly:        t.Excuse("partly-deleted", "its paragraph may be only partly deleted"),
-		proposed:      t.Excuse("proposed", "it was proposed in a branch or a suggestion"),
+		proposed:      t.Excuse("proposed", "it was proposed in a branch or a suggestion, or its deletion by one that may be superseded"),
 		undone:        t.Excuse("maybe-undone", "an undo, a redo or a restoration in its document may have brought it back"),
 		swept:         t.Excuse("swept", "a member who did not write it deleted its container"),
 		notDurable:    t.Excuse("not-durable", "it or its deletion was not reported durable"),

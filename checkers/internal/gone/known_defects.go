@@ -14,6 +14,11 @@ func (a *audit) knownDefect(t *text) *truth.KnownGap {
 	if slices.ContainsFunc(t.tokens, a.isInDeletedRoom) {
 		return ground.GapAmong(hosts, a.end.View, truth.KeepsDeletedRooms)
 	}
+	if t.deletion.Kind == "accept_suggestion" {
+		if defect := ground.GapAmong(hosts, a.end.View, truth.LinksShowCopies); defect != nil {
+			return defect
+		}
+	}
 	for i, token := range t.tokens {
 		if a.isMissedErasure(token, t.deletions[i]) {
 			return ground.GapAmong(hosts, a.end.View, truth.MissesErasures)

@@ -22,17 +22,24 @@ import (
 type documents struct {
 	shown map[sim.HostID]map[decode.ElementID][]byte // views that are still current
 	cuts  map[decode.ElementID][]cut                 // by document
+
+	suggested map[decode.ElementID]cut // by the suggestion, until its first acceptance
 }
 
 // cut is an edit that deletes known text from the main line.
 type cut struct {
-	op      *model.Operation
-	text    string
-	isBlock bool // it deletes the block, and not its characters
+	op       *model.Operation // the edit, or the acceptance of a suggested one
+	edit     *model.Operation
+	document decode.ElementID
+	text     string
+	isBlock  bool // it deletes the block, and not its characters
 }
 
 func newDocuments() documents {
-	return documents{shown: map[sim.HostID]map[decode.ElementID][]byte{}, cuts: map[decode.ElementID][]cut{}}
+	return documents{
+		shown: map[sim.HostID]map[decode.ElementID][]byte{}, cuts: map[decode.ElementID][]cut{},
+		suggested: map[decode.ElementID]cut{},
+	}
 }
 
 func (d *documents) onReply(r *model.Request, reply *step.Reply) {
@@ -54,6 +61,9 @@ func (d *documents) onReply(r *model.Request, reply *step.Reply) {
 
 func (d *documents) onNote(h *model.History, e *sim.Event) {
 	kind, shown, o := e.Effect.(*step.Note).Kind, d.shown[e.Host], h.LastNotedOp
+	if kind == step.NoteAuthored && o != nil && o.Honest && o.Kind == "accept_suggestion" && h.RequestOf(o) != nil {
+		d.accept(o, apps.As[apps.Values](h.RequestOf(o).Body).Element("suggestion"))
+	}
 	if len(shown) == 0 || kind != step.NoteApplied && kind != step.NoteAuthored {
 		return
 	}
@@ -65,7 +75,7 @@ func (d *documents) onNote(h *model.History, e *sim.Event) {
 	if r == nil {
 		return
 	}
-	if kind == step.NoteAuthored && o.Kind == "apply_block_op" {
+	if kind == step.NoteAuthored && (o.Kind == "apply_block_op" || o.Kind == "suggest_block_op") {
 		d.addCut(o, apps.As[apps.Values](r.Body), shown)
 	}
 	decides := r.Kind == "merge_branch" || r.Kind == "accept_suggestion"
@@ -84,11 +94,29 @@ func (d *documents) addCut(o *model.Operation, edit apps.Values, shown map[decod
 	}
 	text := []rune(blocks[i].Text("text"))
 	from, to := edit.Int("at"), edit.Int("at")+edit.Int("length")
+	c := cut{op: o, edit: o, document: document}
 	switch {
 	case edit.Text("op") == "delete":
-		d.cuts[document] = append(d.cuts[document], cut{o, string(text), true})
+		c.text, c.isBlock = string(text), true
 	case edit.Text("op") == "type" && 0 <= from && from < to && to <= int64(len(text)):
-		d.cuts[document] = append(d.cuts[document], cut{o, string(text[from:to]), false})
+		c.text = string(text[from:to])
+	default:
+		return
+	}
+	if o.Kind == "suggest_block_op" {
+		d.suggested[model.ElementOf(o, 0)] = c
+	} else {
+		d.cuts[document] = append(d.cuts[document], c)
+	}
+}
+
+// accept takes the acceptance of a suggestion for the deletion that it proposes, if that is known.
+func (d *documents) accept(o *model.Operation, suggestion decode.ElementID) {
+	c, deletes := d.suggested[suggestion]
+	if deletes {
+		delete(d.suggested, suggestion)
+		c.op = o
+		d.cuts[c.document] = append(d.cuts[c.document], c)
 	}
 }
 
@@ -99,7 +127,7 @@ func (a *audit) cutsOf(t *prose.Token, mark string) (all []deletion) {
 		return nil
 	}
 	for _, c := range a.documents.cuts[document.Element] {
-		w := a.writes.WriteOf("apply_block_op", c.op.ID)
+		w := a.writes.WriteOf(c.op.Kind, c.op.ID)
 		if w == nil || !strings.Contains(c.text, mark) {
 			continue
 		}
@@ -113,12 +141,14 @@ func (a *audit) doubtOfCut(t *prose.Token, c cut, w *prose.Write, document decod
 	isAfterCut := func(x *prose.Write) bool { return a.precedes(c.op.ID, x.Op) }
 	mayShowPassage := func(version *prose.Write) bool { return version.MayFollow(t.Write) && !isAfterCut(version) }
 	mayRescue := func(edit *prose.Write) bool {
-		return edit.Restructures() && !isAfterCut(edit) && !a.precedes(edit.Op, c.op.ID)
+		return edit.Restructures() && !isAfterCut(edit) && !a.precedes(edit.Op, c.edit.ID)
 	}
 	undoes := a.writes.Naming("document", document, "undo_edit", "redo_edit", "restore_blocks")
 	switch {
-	case t.IsProposed():
+	case t.IsProposed(), a.mayBeSuperseded(c):
 		return a.props.excuses.proposed
+	case c.op != c.edit && a.void[c.edit.ID]:
+		return a.props.excuses.invalidated
 	case !strings.Contains(c.text, t.Paragraph()):
 		return a.props.excuses.partly
 	case c.isBlock && slices.ContainsFunc(a.writes.Naming("document", document, "apply_block_op", "suggest_block_op"), mayRescue):
@@ -129,6 +159,14 @@ func (a *audit) doubtOfCut(t *prose.Token, c cut, w *prose.Write, document decod
 		return a.props.excuses.version
 	}
 	return a.doubtOfWrite(w)
+}
+
+// mayBeSuperseded reports whether a cut is a suggestion that may have lost against a proposal which was accepted concurrently.
+func (a *audit) mayBeSuperseded(c cut) bool {
+	mayBeRival := func(w *prose.Write) bool {
+		return w.Op != c.op.ID && !a.precedes(w.Op, c.edit.ID) && !a.precedes(c.op.ID, w.Op)
+	}
+	return c.op != c.edit && slices.ContainsFunc(slices.Concat(a.writes["accept_suggestion"], a.writes["merge_branch"]), mayBeRival)
 }
 
 // precedes reports whether an operation is known to be in the causal past of another.

@@ -5,6 +5,7 @@ import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 // The defects of the applications' views.
 const (
 	NotifiesOfReadMessages Gap = "notifies-of-read-messages"
+	LinksShowCopies        Gap = "links-show-copies"
 	NoLinksBetweenSpaces   Gap = "no-links-between-spaces"
 	OmitsCreators          Gap = "omits-creators"
 	WritesToDisplacedRival Gap = "writes-to-displaced-rival"
@@ -32,6 +33,14 @@ func viewDefects() (rows []KnownGap) {
 			Gap: NoLinksBetweenSpaces, Build: build, FixedIn: released.V07,
 			What:    "does not know links into other spaces",
 			Instead: "It denies to_space, keeps such links, and shows their targets as missing.",
+		})
+	}
+	for _, build := range []string{released.V04, released.V05, released.V06, released.V07} {
+		rows = append(rows, KnownGap{
+			Gap: LinksShowCopies, Build: build, FixedIn: "after " + released.V07,
+			What:       "shows and keeps a copy of a heading's text, which only direct edits update, and shows links to removed blocks as live",
+			Properties: []string{"gone/not-shown", "gone/not-stored", "gone/not-sent"},
+			Instead:    "A link shows the block's vertex.",
 		})
 	}
 	return rows

@@ -16,7 +16,7 @@ const creatorOrAdmin = model.ItsCreator | model.AdminsAndUp
 func App() apps.App {
 	line, limit := apps.Validator(apps.ElementID), apps.IntRange(1, 1000)
 	document := apps.Fields{"document": apps.ElementID}
-	return apps.Projection{
+	app := apps.Projection{
 		Name: "editor", Types: types(), Writes: writes(), Invariants: invariants(), Defect: lineDefect,
 		Meanings: apps.Meanings{
 			"document":   "the document",
@@ -76,6 +76,8 @@ func App() apps.App {
 			},
 		},
 	}.App()
+	app.Blocks = shownBlock
+	return app
 }
 
 func types() map[string]model.VertexRules {

@@ -1,0 +1,62 @@
+package apps
+
+import (
+	"bytes"
+	"fmt"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
+)
+
+// ShownBlock is what the main line of its document shows for the vertex of a block.
+type ShownBlock struct {
+	State   string // live, deleted, or missing while it is only proposed
+	Type    string // of a live one: Section for a heading, and otherwise Block
+	Heading string // its text
+}
+
+// BlockReader reads the document of a Block or a Section, which may be deleted.
+type BlockReader func(s *Scene, e ID) ShownBlock
+
+// in returns the reader for the scenes of a release, or nil if its summaries show a block's vertex like any other.
+func (read BlockReader) in(r truth.Release) BlockReader {
+	if !feature.LinksToBlocks.InSchema(r.Schema) || r.Has(truth.LinksShowCopies) {
+		return nil
+	}
+	return read
+}
+
+// summarizesFromDocument reports whether the summary of an element is that of a ShownBlock.
+func (s *Scene) summarizesFromDocument(e ID) bool {
+	if s.blocks == nil {
+		return false
+	}
+	vertexType := s.TypeEver(e)
+	return vertexType == "Block" || vertexType == "Section"
+}
+
+// mayShowBlocks spares most views a walk. A block that both the right view and the reply show as gone goes uncounted.
+func mayShowBlocks(view []byte) bool {
+	return bytes.Contains(view, []byte("\x65Block")) || bytes.Contains(view, []byte("\x67Section"))
+}
+
+// checkBlockSummaries checks what a reply shows of the blocks of this space's documents, wherever it refers to them.
+func (o *ProjectionOracle) checkBlockSummaries(where report.Violation, r *model.Request, s *Scene, got Values, missed func() *model.Operation) {
+	const form = "%s, with the title %q"
+	p := o.shared.blockLinks
+	got.Walk(func(part Values) {
+		if !part.Has("element") || !part.Has("state") || isFarLink(part) || !s.summarizesFromDocument(part.Element("element")) {
+			return
+		}
+		e := part.Element("element")
+		summary := s.Summary(e)
+		want, shown := fmt.Sprintf(form, summary["state"], summary["title"]), fmt.Sprintf(form, part.Text("state"), part.Text("title"))
+		p.Check()
+		if want != shown {
+			p.Fail(Blame(p, where, missed).Want("%s", want).Got("%s", shown),
+				"host %d showed block %.6x in %s for request %d otherwise than its document does", r.Host, e, r.Kind, r.ID)
+		}
+	})
+}

@@ -23,7 +23,7 @@ import (
 // each run prefer other kinds of requests. Every user opens the subjects' views midway, and again 12 s after the duration.
 type Focus struct {
 	Groups     []string      `yaml:"groups"`             // groups whose hosts have a client, if their node release has the subjects
-	Subjects   []string      `yaml:"subjects"`           // any of register, values, counter, set, map, list, tree, text, relations, messages, rights, rooms, chat, hub, goals, learn, editor, coediting, subscription, invitations, links, trash, calls, files, own-files, ingestion, storage, finality, quorum, compute and tasks; a repeated one gets more moves
+	Subjects   []string      `yaml:"subjects"`           // any of register, values, counter, set, map, list, tree, text, relations, messages, rights, rooms, chat, hub, goals, learn, editor, coediting, subscription, invitations, links, headings, trash, calls, files, own-files, ingestion, storage, finality, quorum, compute and tasks; a repeated one gets more moves
 	Operations int           `yaml:"operations"`         // total number of moves outside the phases, each of which makes a few requests
 	Until      time.Duration `yaml:"until,omitempty"`    // when those moves end; 0 means the duration
 	Phases     []Phase       `yaml:"phases,omitempty"`   // periods in which certain users make further moves

@@ -120,6 +120,7 @@ func themes() []theme {
 			strategies: words("withholder sleeper")},
 		trashedFilesTheme(),
 		lateKeysTheme(),
+		headingsTheme(),
 	}
 }
 

@@ -28,7 +28,10 @@ const (
 		add_image fetch_image apply_block_op view_room view_message view_storage`
 )
 
-// Subjects lists all subjects. Generator 6 has them, so a change needs a new name.
+const headingRequests = `create_document apply_block_op suggest_block_op accept_suggestion undo_edit redo_edit restore_blocks
+	create_branch review_branch merge_branch add_link erase_text view_document view_links`
+
+// Subjects lists all subjects. Generator 6 has all but headings, so a change needs a new name.
 func Subjects() []Subject {
 	return []Subject{
 		{"register", wire.V1, "graph_set graph_meta query", 0, valueActivity((*Focused).writeRegister, "query")},
@@ -54,6 +57,7 @@ func Subjects() []Subject {
 		{"subscription", wire.V4, "subscription", 40, routineActivity(subscriptionRoutine)},
 		{"invitations", wire.V5, "create_invitation use_invitation withdraw_invitation view_invitations view_members", 10, invitationsActivity},
 		{"links", wire.V4, "links", 40, routineActivity(linksRoutine)},
+		{"headings", wire.V6, headingRequests, 0, headingsActivity},
 		{"trash", wire.V6, "trash erasure", 0, trashActivity},
 		{"calls", wire.V4, callRequests, 20, callsActivity},
 

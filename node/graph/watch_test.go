@@ -149,3 +149,31 @@ func TestUnknown(t *testing.T) {
 		t.Errorf("adders %v", who)
 	}
 }
+
+func TestChangedSince(t *testing.T) {
+	a := newAuthor(1)
+	g := a.graph
+	create := func() op.Element {
+		return op.ElementOf(a.write(op.GraphEdit, op.Mutation{Code: op.CreateNode, Type: "note"}).op.ID, 0)
+	}
+	create()
+	if _, ok := g.ChangedSince(0); ok {
+		t.Error("the graph knows changes from before its first reader")
+	}
+	first := g.Changes()
+	for range maxRecent + 1 {
+		before, e := g.Changes(), create()
+		changed, ok := g.ChangedSince(before)
+		if !ok || !slices.Equal(slices.Compact(changed), []op.Element{e}) {
+			t.Fatalf("after the creation of %v, got %v and %t", e, changed, ok)
+		}
+	}
+	if _, ok := g.ChangedSince(first); ok {
+		t.Error("the graph keeps more changes than its bound")
+	}
+	last := g.Changes()
+	g.Clear()
+	if _, ok := g.ChangedSince(last); ok {
+		t.Error("the graph reports single changes although it was cleared")
+	}
+}

@@ -90,11 +90,15 @@ func table() []row {
 		{"node/ingest", "", "files", ""},
 		{"node/internal/mention", "", "chat hub", ""},
 		{"node/internal/apps/kit", "", "chat goals editor trash links", ""},
+		{"node/internal/apps/kit", "blocks", "headings", ""},
+		{"node/internal/apps/kit", "far_targets other_spaces", "links", ""},
 		{"node/internal/apps/carets", "", "coediting", ""},
 		{"node/internal/apps/chat", "", "chat", ""},
 		{"node/internal/apps/common", "", "links", ""},
 		{"node/internal/apps/document", "", "editor coediting", ""},
+		{"node/internal/apps/document", "section", "headings editor", ""},
 		{"node/internal/apps/editor", "", "editor coediting", ""},
+		{"node/internal/apps/editor", "sections", "headings editor", ""},
 		{"node/internal/apps/goals", "", "goals", ""},
 		{"node/internal/apps/hub", "", "hub", ""},
 		{"node/internal/apps/ingestion", "", "files", ""},
@@ -104,6 +108,7 @@ func table() []row {
 		{"node/internal/apps/structure", "", "goals learn", ""},
 		{"node/internal/apps/subscription", "", "subscription", ""},
 		{"node/internal/apps/trash", "", "trash", ""},
+		{"node/internal/apps/trash", "titles", "headings", ""},
 
 		// Compute and agents.
 		{"node/compute", "", "public-tasks", ""},

@@ -5,3 +5,4 @@ replace: "return inUse"
 scenario: scenarios/testdata/stories/heading-removed-by-a-suggestion.yaml
 caught_by: gone
 property: gone/not-stored
+silent: [policy, convergence, delivery, durability]

@@ -5,3 +5,4 @@ replace: "case s.describesFromDocument(t) && t.deleted:"
 scenario: scenarios/testdata/stories/heading-removed-by-a-suggestion.yaml
 caught_by: convergence
 property: convergence/links-to-blocks
+silent: [policy, delivery, durability]

@@ -4,10 +4,8 @@ import (
 	"bytes"
 	"fmt"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/feature"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
-	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 )
 
 // ShownBlock is what the main line of its document shows for the vertex of a block.
@@ -19,14 +17,6 @@ type ShownBlock struct {
 
 // BlockReader reads the document of a Block or a Section, which may be deleted.
 type BlockReader func(s *Scene, e ID) ShownBlock
-
-// in returns the reader for the scenes of a release, or nil if its summaries show a block's vertex like any other.
-func (read BlockReader) in(r truth.Release) BlockReader {
-	if !feature.LinksToBlocks.InSchema(r.Schema) || r.Has(truth.LinksShowCopies) {
-		return nil
-	}
-	return read
-}
 
 // summarizesFromDocument reports whether the summary of an element is that of a ShownBlock.
 func (s *Scene) summarizesFromDocument(e ID) bool {

@@ -32,3 +32,8 @@ func (s *Scene) ShowsGoalCreators() bool {
 func linksBetweenSpaces(r truth.Release) bool {
 	return feature.LinksBetweenSpaces.InSchema(r.Schema) && !r.Has(truth.NoLinksBetweenSpaces)
 }
+
+// linksReadDocuments reports whether the summaries of a release show a block as its document does, and not as its vertex is.
+func linksReadDocuments(r truth.Release) bool {
+	return feature.LinksToBlocks.InSchema(r.Schema) && !r.Has(truth.LinksShowCopies)
+}

@@ -88,7 +88,10 @@ type expectedView struct {
 func (o *ProjectionOracle) setBuild(s *Scene, r *model.Request) {
 	s.Limits = o.history.Truth.LimitsIn(r.Host, r.Life)
 	s.Release = truth.ReleaseIn(o.history.Truth.Host(r.Host), r.Life)
-	s.blocks = o.blocks.in(s.Release)
+	s.blocks = nil
+	if linksReadDocuments(s.Release) {
+		s.blocks = o.blocks
+	}
 }
 
 func (o *ProjectionOracle) rebuild(r *model.Request, s *Scene, reply []byte) expectedView {

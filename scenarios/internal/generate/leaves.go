@@ -57,6 +57,9 @@ func (g *stage) leafGroups() []string {
 
 // leavesWorkOffline gives the leaves a backlog, which may outlast their links.
 func (g *stage) leavesWorkOffline() {
+	if len(g.leafGroups()) == 0 { // the leaves have no users
+		return
+	}
 	when := g.period(g.Time("outage", 2*time.Second, g.s.Duration*2/3))
 	g.addFault(&fault.OfflineSpec{Who: fault.Who{Groups: g.leafGroups()}, When: when})
 	g.act(g.leafGroups(), when)

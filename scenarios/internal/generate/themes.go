@@ -121,6 +121,11 @@ func themes() []theme {
 		trashedFilesTheme(),
 		lateKeysTheme(),
 		headingsTheme(),
+		{name: "departures", since: 7, add: (*focusedDraft).departures},
+		{name: "tables", since: 7, add: (*focusedDraft).tables},
+		{name: "erasure", since: 7, add: (*focusedDraft).erasure},
+		{name: "ingestion", since: 7, add: inApplication("ingestion"), faults: words("tab-crash full-disk")},
+		{name: "across", since: 7, add: (*focusedDraft).across, requests: words("view_across")},
 	}
 }
 

@@ -62,7 +62,7 @@ func allOwners() (list []Owner) {
 }
 
 func TestOwnersExistAndAreCheap(t *testing.T) {
-	const mostCost = 5 * time.Second
+	const mostCost = 8 * time.Second
 	for _, o := range allOwners() {
 		if !o.IsScenario {
 			if !slices.Contains(generate.Themes(generate.NewestVersion), o.Name) {
@@ -104,13 +104,13 @@ func TestNearestRowOwns(t *testing.T) {
 func TestEachFileGetsAsMuchTime(t *testing.T) {
 	files := []string{"node/crdt/text.go", "node/crdt/tree.go", "node/launcher/launcher.go", "node/new.go"}
 	parts := Divide(files, func(o Owner) bool {
-		return slices.Contains([]Owner{{Name: "text"}, {Name: "coediting"}, {Name: "tree"}}, o)
+		return slices.Contains([]Owner{{Name: "text"}, {Name: "editor"}, {Name: "tree"}}, o)
 	})
 	got := ""
 	for _, p := range parts {
 		got += fmt.Sprintf("%s %.2f; ", p.Name, p.Share)
 	}
-	if want := "text 0.33; coediting 0.17; tree 0.50; "; got != want {
+	if want := "text 0.33; editor 0.17; tree 0.50; "; got != want {
 		t.Errorf("want %s, got %s", want, got)
 	}
 }

@@ -25,7 +25,7 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 	// The journal authorizes an operation by its causal past alone. A revocation outside that past would invalidate the
 	// operation afterwards, so deny it now.
 	if me := n.keys.Identity(); me != (op.Key{}) && !n.may(n.journal.Log(space), me, d) {
-		return op.ID{}, step.DenyRights.Errorf("%s: you have no right to %s in this space", step.RefuseRights, d.Kind)
+		return op.ID{}, step.DenyRights.Errorf("%s: %s", step.RefuseRights, n.whyForbidden(n.journal.Log(space), me, d.Kind, d.Kind))
 	}
 	if d.Kind == op.Place && !n.staysOwner(n.journal.Log(space)) { // the user may have resigned while the beacons were asked
 		return op.ID{}, step.DenyAppRule.Errorf("only an owner can move a space")
@@ -70,6 +70,14 @@ func (n *Node) sign(version []op.ID, space op.SpaceID, d *op.Draft, request uint
 		n.saveDeviceKey(false) // the operation's strict commit follows and covers it
 	}
 	return n.journal.AuthorAt(version, space, d, request, n.now.Wall.Milliseconds(), n.out)
+}
+
+// whyForbidden explains why a user may not sign an operation of a kind. action names what the user has asked for.
+func (n *Node) whyForbidden(l *journal.Log, user op.Key, kind, action string) string {
+	if n.rights.HasSpentQuota(l, user, kind) {
+		return "you have used up your quota in this space; an owner can allow more"
+	}
+	return "you have no right to " + action + " in this space"
 }
 
 // computeAuthor lets the compute layer sign operations.

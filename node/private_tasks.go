@@ -52,6 +52,10 @@ func (h tasksHost) RoleOf(l *journal.Log, identity op.Key) op.Role {
 	return h.n.rights.Role(l, identity)
 }
 
+func (h tasksHost) WhyForbidden(l *journal.Log, identity op.Key) string {
+	return h.n.whyForbidden(l, identity, op.ComputeTask, "submit tasks")
+}
+
 func (h tasksHost) May(l *journal.Log, identity op.Key, kind string) bool {
 	return h.n.rights.May(l, identity, &op.Draft{Kind: kind})
 }

@@ -99,6 +99,18 @@ func (s *space) exhausted(x uint32) bool {
 	return s.hasQuota(x, s.known) && s.account(x).total() >= s.allowanceLeft(x, s.known)
 }
 
+// HasSpentQuota reports whether the quota forbids a write of a kind to an identity that has a role for writing.
+func (r *Rights) HasSpentQuota(l *journal.Log, identity op.Key, kind string) bool {
+	if l.Op(0).Charter.Quota == 0 || op.OfRights(kind) || r.Role(l, identity) < Member {
+		return false
+	}
+	b := r.indexOf(l)
+	b.catchUp()
+	b.beginTrial()
+	defer b.rollback()
+	return b.exhausted(b.identityNumber(identity))
+}
+
 // Renewal implements journal.Bursar. It returns the newest certificate and, under a quota, the operation that began the
 // highest epoch.
 func (r *Rights) Renewal(l *journal.Log) (ids []op.ID) {

@@ -86,7 +86,7 @@ func (ts *Tasks) mayUseOperands(l *journal.Log) error {
 	case user == op.Key{}:
 		return journal.ErrNobody
 	case !ts.cfg.Host.May(l, user, op.ComputeTask):
-		return step.DenyRights.Errorf("you have no right to submit tasks in this space")
+		return step.DenyRights.Errorf("%s", ts.cfg.Host.WhyForbidden(l, user))
 	}
 	return nil
 }

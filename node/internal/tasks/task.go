@@ -183,7 +183,7 @@ func (ts *Tasks) MaySubmit(l *journal.Log) error {
 	case user == op.Key{}:
 		return journal.ErrNobody
 	case !ts.cfg.Host.May(l, user, op.ComputeTask):
-		return step.DenyRights.Errorf("you have no right to submit tasks in this space")
+		return step.DenyRights.Errorf("%s", ts.cfg.Host.WhyForbidden(l, user))
 	case len(ts.open)+ts.creating >= maxOpen:
 		return step.DenyLimit.Errorf("this node already has %d open tasks", maxOpen)
 	}

@@ -31,6 +31,8 @@ type Host interface {
 	RoleOf(l *journal.Log, identity op.Key) op.Role
 	// May reports whether an identity may currently write operations of a kind.
 	May(l *journal.Log, identity op.Key, kind string) bool
+	// WhyForbidden explains why an identity may not submit tasks.
+	WhyForbidden(l *journal.Log, identity op.Key) string
 	// Sign signs and commits an operation. If the commit fails, Failed is called with the request id.
 	Sign(l *journal.Log, d op.Draft, request uint64) error
 	// CountErased returns the number of payloads that a space's checkpoints have erased.

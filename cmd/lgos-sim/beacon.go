@@ -77,7 +77,11 @@ func runFurtherBeacon(cmd *cobra.Command, o *live.Options, firstServer string) e
 	defer s.Close()
 	models := serveModels(s, o)
 	p := newPrinter(cmd.OutOrStdout())
-	p.row("beacon  ", fmt.Sprintf("of %s in %s, with signaling at %s", s.Name, o.Data, s.URL))
+	if s.Stopped {
+		p.row("beacon  ", stoppedText)
+	} else {
+		p.row("beacon  ", fmt.Sprintf("of %s in %s, with signaling at %s", s.Name, o.Data, s.URL))
+	}
 	printServing(p, s, o, models)
 	return cmp.Or(s.Wait(cmd.Context()), s.Close())
 }

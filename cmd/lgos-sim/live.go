@@ -70,7 +70,7 @@ Later starts reopen all spaces in the data folder. Only this computer can load t
 	fs.StringVar(&quota, "quota", "", "let each user of a new space write `SIZE`, such as 50MB")
 	fs.IntVar(&o.Spaces.Total, "max-spaces", defaults.Total, "let members found `N` spaces in all, up to 100")
 	fs.IntVar(&o.Spaces.PerMember, "spaces-per-member", defaults.PerMember, "let one member found `N` spaces")
-	fs.Var(&spaceQuota, "space-quota", "the `SIZE` of --quota in a member's new space (default: 50MB)")
+	fs.Var(&spaceQuota, "space-quota", "the `SIZE` of --quota in a member's new space, for all but owners (default: 50MB)")
 	fs.BoolVar(&o.RenewQuota, "renew-quota", false, "give each user the quota again, in a space that is not sealed")
 	fs.StringVar(&o.Appoint, "appoint", "", "make the user with this `KEY` an owner, in a space that is not sealed")
 	fs.BoolVar(&o.ForceCheckpoint, "force-checkpoint", false, "resume checkpoints after most beacons have lost their disks")
@@ -112,6 +112,7 @@ func addServerFlags(cmd *cobra.Command, o *live.Options, listen string) {
 	fs.Var((*sizeFlag)(&o.Files.PerUser), "files-per-user", "the `SIZE` of all files of one user (default: 256MiB)")
 	fs.Var((*sizeFlag)(&o.Files.Kept), "files-total", "the `SIZE` of all files of the first space here (default: 1GiB)")
 	fs.Var((*sizeFlag)(&o.Spaces.Files), "space-files", "the `SIZE` of all files of a member's space here (default: 256MiB)")
+	fs.Var((*sizeFlag)(&o.Spaces.Store), "space-store", "the `SIZE` of a member's whole space here (default: 1GiB above --space-files)")
 	o.Spaces.Files = live.DefaultSpaceLimits().Files // after the flag, whose help would show it in bytes
 	fs.StringVar(&o.Record, "record", "", "record the node's inputs, with keys and plaintext, in this `FOLDER`")
 	build := scenarios.Build()
@@ -175,9 +176,14 @@ func serveModels(s *live.Server, o *live.Options) string {
 	return models.Folder
 }
 
+const stoppedText = "the first space has a damaged file, and does not run"
+
 // printLive prints each link without wrapping it.
 func printLive(p *printer, s *live.Server, o *live.Options) {
 	switch {
+	case s.Stopped:
+		p.row("space   ", stoppedText)
+		return
 	case s.AwaitsOwner:
 		p.row("space   ", s.Name+", encrypted: the first user of this link founds it and owns it")
 		fmt.Fprintf(p, "admin   %s\n", s.Link(s.AdminToken))
@@ -208,7 +214,7 @@ func printPlainSpace(p *printer, s *live.Server, o *live.Options) {
 	p.row("space   ", fmt.Sprintf("%s, %s in %s", s.Name, state, o.Data))
 	p.row("plain   ", "the space is not encrypted; --sealed founds one that is")
 	fmt.Fprintf(p, "invite  %s\nadmin   %s\n", s.Link(s.MemberToken), s.Link(s.AdminToken))
-	if o.Gun {
+	if s.GunURL != "" {
 		fmt.Fprintf(p, "gun     %s\n", s.GunURL)
 		p.row("warning ", fmt.Sprintf("anyone with that URL reads and writes the space as the member %.8s", s.GunIdentity))
 	}

@@ -19,8 +19,11 @@ import (
 
 // admit serves POST /join.
 func (s *Server) admit(ctx context.Context, r *setup.JoinRequest) (*setup.Admission, error) {
-	if s.keys == nil {
+	if s.isFurther() {
 		return nil, &server.Refusal{Why: "only the space's first server takes this link"}
+	}
+	if s.damaged.Load() && !s.isReady() {
+		return nil, errStopped
 	}
 	var role op.Role
 	switch {

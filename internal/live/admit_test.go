@@ -33,7 +33,7 @@ func grants(t *testing.T, n *native.Node) (count int) {
 	return count
 }
 
-func expectError(t *testing.T, err error, text string) {
+func expectError(t testing.TB, err error, text string) {
 	t.Helper()
 	if err == nil || !strings.Contains(err.Error(), text) {
 		t.Errorf("got the error %v, want one with %q", err, text)

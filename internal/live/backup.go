@@ -4,6 +4,7 @@ package live
 
 import (
 	"archive/tar"
+	"bytes"
 	"cmp"
 	"compress/gzip"
 	"errors"
@@ -14,286 +15,224 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
+
+	"github.com/gofrs/flock"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
 )
 
-// A backup is a gzipped tar archive: first formatEntry, and then those of the key files and the beacon's store that the data
-// folder has. The other stores only hold copies. In format 2 the same files of each founded space follow, under their paths.
+// A backup is made in a scratch folder beside its file. That has a lock, the archive, and the staging folder.
 const (
-	formatEntry  = "lgos-backup"
-	backupFormat = "1\n" // is still written without founded spaces, so that earlier releases can restore it
-	spacesFormat = "2\n"
-
-	maxKeyFile = 1 << 20
-	maxStore   = 1 << 40
+	scratchPrefix  = ".lgos-backup-"
+	scratchLock    = "lock"
+	scratchArchive = "archive"
+	scratchStaging = "staging"
 )
 
-var keyFiles = []string{serverFile, beaconFile}
-
-// Backup writes a data folder to a new file, also while its server runs. It returns the names of the files that it has saved,
-// and spacesFolder if there are founded spaces.
-func Backup(data, path string) (saved []string, err error) {
-	_, err = os.Lstat(path)
+// Backup writes a data folder to a new file, also while its server runs. It leaves out each file that is damaged or cannot be
+// read, so the result can always be restored.
+func Backup(data, path string) (Report, error) {
+	taken := fmt.Errorf("%s exists: choose another name, so that no earlier backup is lost", path)
+	_, err := os.Lstat(path)
 	if err == nil {
-		return nil, fmt.Errorf("%s exists: choose another name, so that no earlier backup is lost", path)
+		return Report{}, taken
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-*")
+	err = checkNoRestore(data)
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be written: %w", path, err)
+		return Report{}, err
 	}
-	defer os.Remove(f.Name())
-	packed := gzip.NewWriter(f)
-	archive := tar.NewWriter(packed)
-	saved, err = writeBackup(data, archive)
-	if err != nil {
-		f.Close()
-		return nil, err
+	report, err := writeBackup(data, path)
+	switch {
+	case errors.Is(err, fs.ErrExist):
+		return Report{}, taken
+	case isWriteError(err):
+		return Report{}, fmt.Errorf("%s cannot be written: %w", path, err)
 	}
-	err = errors.Join(archive.Close(), packed.Close(), f.Sync(), f.Close())
-	if err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%s cannot be written: %w", path, err)
-	}
-	return saved, keyfile.SyncEntry(path)
+	return report, err
 }
 
-func writeBackup(data string, archive *tar.Writer) (saved []string, err error) {
-	err = checkKeyFiles(data)
+func writeBackup(data, path string) (Report, error) {
+	removeAbandoned(filepath.Dir(path))
+	scratch, err := os.MkdirTemp(filepath.Dir(path), scratchPrefix)
 	if err != nil {
-		return nil, err
+		return Report{}, writeError{err}
 	}
-	founded, err := FoundedFolders(data)
+	defer os.RemoveAll(scratch)
+	lock := flock.New(filepath.Join(scratch, scratchLock))
+	_ = lock.Lock() // where there are no locks, removeAbandoned gets none either
+	defer lock.Close()
+	f, err := os.OpenFile(filepath.Join(scratch, scratchArchive), os.O_WRONLY|os.O_CREATE, 0o600)
 	if err != nil {
-		return nil, err
-	}
-	format := backupFormat
-	if len(founded) > 0 {
-		format = spacesFormat
-	}
-	err = addEntry(archive, formatEntry, int64(len(format)), strings.NewReader(format))
-	if err != nil {
-		return nil, err
-	}
-	saved, err = addSpace(archive, data, ".")
-	if err != nil || len(founded) == 0 {
-		return saved, err
-	}
-	for _, folder := range founded {
-		err = checkKeyFiles(filepath.Join(data, folder))
-		if err == nil {
-			_, err = addSpace(archive, data, folder)
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	return append(saved, spacesFolder), nil
-}
-
-// addSpace saves the files of the space in a folder below data, and returns their names.
-func addSpace(archive *tar.Writer, data, folder string) (saved []string, err error) {
-	for _, name := range []string{serverFile, beaconFile, beaconStore} {
-		path, entry := filepath.Join(data, folder, name), filepath.ToSlash(filepath.Join(folder, name))
-		if err != nil || !exists(path) {
-			continue
-		}
-		saved = append(saved, name)
-		if name == beaconStore {
-			err = native.Snapshot(path, func(size int64, content io.Reader) error { return addEntry(archive, entry, size, content) })
-			continue
-		}
-		var content []byte
-		content, err = bounded.ReadFile(path, bounded.Limit{Bytes: maxKeyFile, Of: "a file of keys"})
-		if err == nil {
-			err = addEntry(archive, entry, int64(len(content)), strings.NewReader(string(content)))
-		}
-	}
-	return saved, err
-}
-
-func addEntry(archive *tar.Writer, name string, size int64, content io.Reader) error {
-	err := archive.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600, ModTime: time.Now()})
-	if err == nil {
-		_, err = io.CopyN(archive, content, size)
-	}
-	if err != nil {
-		return fmt.Errorf("%s cannot be saved: %w", name, err)
-	}
-	return nil
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return !errors.Is(err, fs.ErrNotExist)
-}
-
-// checkKeyFiles verifies that a folder has a key file, and that those which it has can be used.
-func checkKeyFiles(dir string) (err error) {
-	hasServer, hasBeacon := exists(filepath.Join(dir, serverFile)), exists(filepath.Join(dir, beaconFile))
-	if !hasServer && !hasBeacon {
-		return fmt.Errorf("%s has neither %s nor %s: name the data folder with --data", dir, serverFile, beaconFile)
-	}
-	if hasServer {
-		_, err = readKeys(dir)
-	}
-	if hasBeacon && err == nil {
-		_, err = readBeaconKeys(dir)
-	}
-	return err
-}
-
-// Restore makes a data folder from a backup, and returns the names in it. The folder must be new or empty, and stays
-// so after an error. If root restores, the files belong to the folder's owner.
-func Restore(path, data string) (restored []string, err error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil, err
+		return Report{}, writeError{err}
 	}
 	defer f.Close()
-	entries, _ := os.ReadDir(data)
-	if len(entries) > 0 {
-		return nil, fmt.Errorf("--data %s is not empty: move it away, or choose another folder", data)
-	}
-	err = os.MkdirAll(data, 0o700)
+	packed := gzip.NewWriter(markingWriter{f})
+	b := backup{staging{dir: filepath.Join(scratch, scratchStaging), data: data}, tar.NewWriter(packed)}
+	names, err := b.addAll()
 	if err != nil {
-		return nil, fmt.Errorf("--data %s cannot be a data folder: %w", data, err)
+		return Report{}, err
 	}
-	temp, err := os.MkdirTemp(data, ".restore-*")
-	if err != nil {
-		return nil, fmt.Errorf("--data %s cannot be a data folder: %w", data, err)
-	}
-	defer os.RemoveAll(temp)
-	restored, err = unpackBackup(f, temp)
+	err = cmp.Or(b.archive.Close(), packed.Close(), f.Sync(), f.Close())
 	if err == nil {
-		err = prepareAllRestored(temp)
+		crashPoint()
+		err = placeNew(f.Name(), path)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be restored: %s", path, strings.ReplaceAll(err.Error(), temp+string(filepath.Separator), ""))
+		return Report{}, writeError{err}
 	}
-	err = filepath.WalkDir(temp, func(path string, _ fs.DirEntry, err error) error { // each folder before what inherits from it
-		return cmp.Or(err, keyfile.InheritOwner(path))
-	})
-	if err != nil {
-		return nil, fmt.Errorf("the owner of --data %s cannot be given the files (%w): restore as that user", data, err)
-	}
-	for _, name := range slices.Backward(restored) { // the first keys last: without them, no server starts beside the rest
-		err = os.Rename(filepath.Join(temp, name), filepath.Join(data, name))
-		if err != nil {
-			return nil, err
-		}
-	}
-	return restored, keyfile.SyncEntry(filepath.Join(data, restored[0]))
+	crashPoint()
+	return Report{Names: names, LeftOut: b.leftOut}, nil
 }
 
-var errNoBackup = errors.New("it is not a file that `lgos-sim backup` wrote")
+// removeAbandoned removes the scratch folders that killed backups have left in a folder, since they hold secrets. A running
+// backup has its lock before it has an archive.
+func removeAbandoned(dir string) {
+	entries, _ := os.ReadDir(dir)
+	for _, e := range entries {
+		scratch := filepath.Join(dir, e.Name())
+		if !e.IsDir() || !strings.HasPrefix(e.Name(), scratchPrefix) || !exists(filepath.Join(scratch, scratchArchive)) {
+			continue
+		}
+		lock := flock.New(filepath.Join(scratch, scratchLock), flock.SetFlag(os.O_RDWR))
+		isAbandoned, _ := lock.TryLock()
+		lock.Close()
+		if isAbandoned {
+			os.RemoveAll(scratch)
+		}
+	}
+}
 
-func unpackBackup(in io.Reader, dir string) (names []string, err error) {
-	unpacked, err := gzip.NewReader(in)
+// placeNew gives a file a name that no other has, or else fails with fs.ErrExist. Renaming alone would replace the other.
+func placeNew(from, to string) error {
+	err := os.Link(from, to)
+	if err != nil && !errors.Is(err, fs.ErrExist) { // the file system has no links
+		var reserved *os.File
+		reserved, err = os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err == nil {
+			err = cmp.Or(reserved.Close(), os.Rename(from, to))
+		}
+	}
 	if err != nil {
-		return nil, errNoBackup
+		return err
 	}
-	archive := tar.NewReader(unpacked)
-	first, err := archive.Next()
-	if err != nil || first.Name != formatEntry {
-		return nil, errNoBackup
+	return keyfile.SyncEntry(to)
+}
+
+// backup is one that is being written. Its staging folder has one space at a time.
+type backup struct {
+	staging
+	archive *tar.Writer
+}
+
+// addAll returns the names for the Report.
+func (b *backup) addAll() (names []string, err error) {
+	// The first space's keys are copied before the folders are listed. Otherwise keys.Founded could name a space that the backup
+	// lacks, which the restored server would take for removed.
+	err = b.stage(".")
+	if err != nil {
+		return nil, err
 	}
-	format, _ := io.ReadAll(io.LimitReader(archive, 16))
-	if string(format) != backupFormat && string(format) != spacesFormat {
-		return nil, fmt.Errorf("it has format %q, and this release reads formats 1 and 2", strings.TrimSpace(string(format)))
+	founded, err := FoundedFolders(b.data)
+	if err != nil {
+		return nil, err
 	}
-	for {
-		entry, err := archive.Next()
-		if errors.Is(err, io.EOF) {
-			break
+	names = b.names(".")
+	format := backupFormat
+	if len(founded) > 0 {
+		names, format = append(names, spacesFolder), spacesFormat
+	}
+	err = addEntry(b.archive, formatEntry, int64(len(format)), strings.NewReader(format))
+	if err == nil {
+		err = b.addSpace(".")
+	}
+	for _, folder := range founded {
+		if err == nil {
+			err = b.stage(folder)
 		}
 		if err == nil {
-			err = unpackEntry(entry, archive, dir)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("it is damaged or incomplete (%w)", err)
-		}
-		name, _, _ := strings.Cut(entry.Name, "/")
-		if !slices.Contains(names, name) {
-			names = append(names, name)
+			err = b.addSpace(folder)
 		}
 	}
-	_, err = io.Copy(io.Discard, io.LimitReader(unpacked, maxKeyFile)) // gzip verifies its checksum at the end
-	if err != nil {
-		return nil, fmt.Errorf("it is damaged or incomplete (%w)", err)
+	switch {
+	case err != nil:
+		return nil, err
+	case !b.hasKeys && len(b.leftOut) > 0:
+		return nil, errors.Join(b.leftOut...)
+	case !b.hasKeys:
+		return nil, fmt.Errorf("%s has neither %s nor %s: name the data folder with --data", b.data, serverFile, beaconFile)
 	}
-	if !slices.ContainsFunc(names, func(name string) bool { return slices.Contains(keyFiles, name) }) {
-		return nil, errors.New("it holds no keys")
-	}
+	b.noteMissingKeys(append(founded, "."))
 	return names, nil
 }
 
-func unpackEntry(entry *tar.Header, content io.Reader, dir string) error {
-	name := entry.Name
-	parts := strings.Split(name, "/")
-	if len(parts) == 3 && parts[0] == spacesFolder && isSpaceFolder(parts[1]) {
-		dir, name = filepath.Join(dir, spacesFolder, parts[1]), parts[2]
+// noteMissingKeys reports each space that lacks the key file which this kind of server needs.
+func (b *backup) noteMissingKeys(folders []string) {
+	has := func(name string) func(string) bool {
+		return func(folder string) bool { return exists(filepath.Join(b.data, folder, name)) }
 	}
-	isKeyFile := slices.Contains(keyFiles, name) && entry.Size <= maxKeyFile
-	isStore := name == beaconStore && entry.Size <= maxStore
-	if entry.Typeflag != tar.TypeReg || !isKeyFile && !isStore {
-		return fmt.Errorf("it has the unexpected entry %.60q of %d bytes", entry.Name, entry.Size)
+	needed := beaconFile
+	if slices.ContainsFunc(folders, has(serverFile)) {
+		needed = serverFile
 	}
-	err := os.MkdirAll(dir, 0o700)
-	if err != nil {
-		return err
+	for _, folder := range slices.DeleteFunc(folders, has(needed)) {
+		b.leftOut = append(b.leftOut, &keyfile.Damage{Path: filepath.Join(b.data, folder, needed), Problem: "is missing"})
 	}
-	f, err := os.OpenFile(filepath.Join(dir, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(f, content)
-	return errors.Join(err, f.Sync(), f.Close())
 }
 
-// prepareAllRestored prepares the first space and the founded ones, and syncs the folders of those.
-func prepareAllRestored(data string) error {
-	err := prepareRestored(data)
-	if err != nil {
-		return err
-	}
-	founded, err := FoundedFolders(data)
-	for _, folder := range founded {
-		dir := filepath.Join(data, folder)
-		err = errors.Join(prepareRestored(dir), keyfile.SyncEntry(filepath.Join(dir, beaconFile)), keyfile.SyncEntry(dir))
+// stage copies the files of the space in a folder below the data folder, and prepares them.
+func (b *backup) stage(folder string) error {
+	for _, name := range savedFiles {
+		from, to := filepath.Join(b.data, folder, name), filepath.Join(b.dir, folder, name)
+		if !exists(from) {
+			continue
+		}
+		err := copyOut(from, to)
+		if isWriteError(err) {
+			return err
+		}
+		if damage, isDamage := errors.AsType[*keyfile.Damage](err); isDamage {
+			err = &keyfile.Damage{Path: from, Problem: damage.Problem}
+		}
 		if err != nil {
-			break
+			b.leftOut = append(b.leftOut, err)
+			os.Remove(to) // it may be there in part
 		}
 	}
-	return err
+	return b.prepare(folder)
 }
 
-// prepareRestored checks the files of one space, and keeps the beacon from vouching for what it has acknowledged since the backup.
-func prepareRestored(dir string) error {
-	err := checkKeyFiles(dir)
-	if err != nil {
-		return err
+// copyOut copies one file of a data folder, whether its server runs or not.
+func copyOut(from, to string) error {
+	if filepath.Base(from) != beaconStore {
+		content, err := bounded.ReadFile(from, bounded.Limit{Bytes: maxKeyFile, Of: "a file of keys"})
+		if err != nil {
+			return keyfile.ExplainDenial(err)
+		}
+		return saveNew(to, int64(len(content)), bytes.NewReader(content))
 	}
-	k, err := readBeaconKeys(dir)
-	if err == nil && k.FirstStart {
-		k.FirstStart = false
-		err = keyfile.Write(filepath.Join(dir, beaconFile), k)
+	return native.Snapshot(from, func(size int64, content io.Reader) error {
+		err := saveNew(to, size, content)
+		if err != nil && !isWriteError(err) {
+			return fmt.Errorf("%s cannot be read: %w", from, err)
+		}
+		return err
+	})
+}
+
+// addSpace moves a staged space into the archive. One without any usable file gets an empty store, so that its folder is
+// restored: the server then waits to get the space back, and does not take it for removed.
+func (b *backup) addSpace(folder string) error {
+	names := b.names(folder)
+	if len(names) == 0 && folder != "." {
+		return addEntry(b.archive, filepath.Join(folder, beaconStore), 0, strings.NewReader(""))
+	}
+	for _, name := range names {
+		err := addFile(b.archive, b.dir, filepath.Join(folder, name))
 		if err != nil {
 			return err
 		}
 	}
-	err = withdrawFirstStarts(dir)
-	if err != nil {
-		return err
-	}
-	store := filepath.Join(dir, beaconStore)
-	if !exists(store) {
-		return nil
-	}
-	return native.MarkRestored(store)
+	return os.RemoveAll(b.dir)
 }

@@ -55,7 +55,7 @@ func TestBackupOfRunningBeacon(t *testing.T) {
 	running, stopped := filepath.Join(t.TempDir(), "running"), filepath.Join(t.TempDir(), "stopped")
 	saved, err := Backup(s.options.Data, running)
 	check(t, err)
-	if !slices.Equal(saved, []string{serverFile, beaconFile, beaconStore}) {
+	if !slices.Equal(saved.Names, []string{serverFile, beaconFile, beaconStore}) {
 		t.Errorf("the backup has %v", saved)
 	}
 	all := slices.Clone(before)
@@ -122,7 +122,7 @@ func TestBackupHasFoundedSpaces(t *testing.T) {
 	restored, err := Restore(with, o.Data)
 	check(t, err)
 	want := []string{serverFile, beaconFile, beaconStore, spacesFolder}
-	if !slices.Equal(saved, want) || !slices.Equal(restored, want) {
+	if !slices.Equal(saved.Names, want) || !slices.Equal(restored.Names, want) {
 		t.Errorf("%v were saved and %v restored, want %v", saved, restored, want)
 	}
 	folder := filepath.Join(spacesFolder, folderOf(op.SpaceID(space)))
@@ -137,8 +137,8 @@ func TestBackupHasFoundedSpaces(t *testing.T) {
 	awaitText(t, owner, channel, "in the backup")
 	var h health
 	getJSON(t, s.URL+healthPath, &h)
-	if h.Founded != (foundedHealth{Spaces: 2, Stalled: 2}) {
-		t.Errorf("the founded spaces' health is %+v, want both stalled", h.Founded)
+	if h.Founded != (foundedHealth{Spaces: 2, Missing: 1, Stalled: 2}) {
+		t.Errorf("the founded spaces' health is %+v, want both stalled, and the empty one missing", h.Founded)
 	}
 
 	// The owner ends the stall of one space, as the page does.
@@ -170,18 +170,25 @@ func archiveOf(t testing.TB, entries ...string) []byte {
 	return b.Bytes()
 }
 
-// restoreBytes checks that a restore that fails leaves nothing behind.
+// restoreBytes checks that a restore that fails leaves no file of the backup, and no folder that a server takes for new.
 func restoreBytes(t testing.TB, content []byte) error {
 	t.Helper()
 	dir := t.TempDir()
 	backup, data := filepath.Join(dir, "backup"), filepath.Join(dir, "data")
 	check(t, os.WriteFile(backup, content, 0o600))
 	_, err := Restore(backup, data)
-	inside, _ := os.ReadDir(data)
 	beside, _ := os.ReadDir(dir)
-	if err != nil && len(inside) > 0 || len(beside) != 2 {
-		t.Errorf("after %v, the data folder has %v, and its parent %v", err, inside, beside)
+	if len(beside) != 2 {
+		t.Errorf("after %v, the data folder's parent has %v", err, beside)
 	}
+	if err == nil {
+		return nil
+	}
+	if inside := filesWith(t, data, ""); !slices.Equal(inside, []string{filepath.Join(data, lockFile)}) {
+		t.Errorf("after %v, the data folder has %v", err, inside)
+	}
+	_, refusal := Start(optionsIn(data))
+	expectError(t, refusal, "has not finished")
 	return err
 }
 
@@ -206,12 +213,10 @@ func TestBadBackups(t *testing.T) {
 		{archiveOf(t, formatEntry, spacesFormat, "spaces/../server.json", ""), `unexpected entry "spaces/../server.json"`},
 		{archiveOf(t, formatEntry, spacesFormat, founded+"notes.txt", ""), "unexpected entry"},
 		{archiveOf(t, formatEntry, spacesFormat, founded+serverFile, string(keys)), "it holds no keys"},
-		{archiveOf(t, formatEntry, spacesFormat, serverFile, string(keys), founded+serverFile, "{}"), founded + "server.json cannot be used"},
-		{archiveOf(t, formatEntry, spacesFormat, serverFile, string(keys), founded+beaconStore, ""), "has neither"},
+		{archiveOf(t, formatEntry, backupFormat, serverFile, string(keys), serverFile, string(keys)), `the entry "server.json" twice`},
 		{archiveOf(t, formatEntry, backupFormat), "it holds no keys"},
 		{archiveOf(t, formatEntry, backupFormat, "../outside", ""), `unexpected entry "../outside"`},
-		{archiveOf(t, formatEntry, backupFormat, serverFile, "{}"), "restored: server.json cannot be used"},
-		{archiveOf(t, formatEntry, backupFormat, serverFile, string(keys), beaconStore, "text"), "beacon.db is damaged"},
+		{archiveOf(t, formatEntry, backupFormat, serverFile, "{}"), "server.json cannot be used"},
 		{whole[:len(whole)/2], "damaged or incomplete"},
 		{whole[:len(whole)-4], "damaged or incomplete"},
 	} {

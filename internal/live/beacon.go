@@ -34,8 +34,25 @@ func BeaconFolder(data string, server int) string {
 
 // IsFurtherBeacon reports whether a data folder is that of a further server, which StartBeacon runs, and OpenBeacon does not.
 func IsFurtherBeacon(data string) bool {
+	k, _ := readKeysOrStandIn(data)
+	return k != nil && k.IssuerSecret != nil
+}
+
+// readKeysOrStandIn is readBeaconKeys. With an error, it returns a further server's keys of some founded space if there are any.
+// They state the server's address and the others' URLs too.
+func readKeysOrStandIn(data string) (*beaconKeys, error) {
 	k, err := readBeaconKeys(data)
-	return err == nil && k.IssuerSecret != nil
+	if err == nil {
+		return k, nil
+	}
+	founded, _ := FoundedFolders(data)
+	for _, folder := range founded {
+		k, failure := readBeaconKeys(filepath.Join(data, folder))
+		if failure == nil && k.IssuerSecret != nil {
+			return k, err
+		}
+	}
+	return nil, err
 }
 
 // OpenBeacon runs the first beacon of a space alone, against the server at a URL. Without ICE servers in the options, it uses
@@ -46,6 +63,10 @@ func OpenBeacon(o NodeOptions, server string) (*native.Node, error) {
 		return nil, fmt.Errorf("--server %w", err)
 	}
 	options, err := o.nodeOptions(isLoopback(u.Hostname()))
+	if err != nil {
+		return nil, err
+	}
+	err = checkNoRestore(o.Data)
 	if err != nil {
 		return nil, err
 	}
@@ -66,10 +87,18 @@ func StartBeacon(o Options, firstServer string) (*Server, error) {
 
 func (s *Server) startFurther(firstServer string) error {
 	o := &s.options
-	k, err := readBeaconKeys(o.Data)
+	err := cmp.Or(o.Spaces.checkStore(), checkNoRestore(o.Data))
 	if err != nil {
 		return err
 	}
+	k, err := readKeysOrStandIn(o.Data)
+	if k != nil {
+		err = s.tolerateDamage(err)
+	}
+	if err != nil {
+		return err
+	}
+	hasKeys := !s.damaged.Load()
 	s.service = k.Address - 1
 	servers := slices.Clone(k.Servers)
 	own := slices.IndexFunc(servers, func(x setup.Server) bool { return x.Service == s.service })
@@ -96,25 +125,32 @@ func (s *Server) startFurther(firstServer string) error {
 		return err
 	}
 	servers[own].URL = s.URL
-	s.space, err = k.space(servers)
-	if err == nil {
-		err = s.readFounded()
+	s.servers = servers
+	issuer := newSecret() // which has issued no address
+	if hasKeys {
+		s.space, _ = k.space(servers) // readBeaconKeys has checked the genesis
+		s.Name, s.Sealed, issuer = s.space.Name, s.space.Secrecy != op.Plain, s.space.issuer
 	}
+	err = s.readFounded()
 	if err != nil {
 		return err
 	}
-	s.Name, s.Sealed = s.space.Name, s.space.Secrecy != op.Plain
 	var origins []string
 	for _, x := range servers {
 		origins = append(origins, x.URL)
 	}
-	s.serve(web, s.space.issuer, origins)
-	err = s.startFurtherNode()
+	s.serve(web, issuer, origins)
+	if hasKeys {
+		err = s.tolerateDamage(s.startFurtherNode())
+	}
 	if err != nil {
 		return err
 	}
+	s.Stopped = s.damaged.Load()
 	s.startAllFounded()
-	s.follow(k)
+	if hasKeys {
+		s.follow(k)
+	}
 	return nil
 }
 
@@ -127,7 +163,7 @@ func (s *Server) startFurtherNode() error {
 	}
 	node.Servers = space.servers // a founded space's file has the URLs as they were when it was fetched
 	store := filepath.Join(o.Data, beaconStore)
-	if !exists(store) && !node.FirstStart && s.askForFirstStart(space, node, space.servers[0].URL) {
+	if !hasContent(store) && !node.FirstStart && s.askForFirstStart(space, node, space.servers[0].URL) {
 		node.FirstStart = true
 		err = beginFirstStart(store)
 		if err != nil {
@@ -148,8 +184,7 @@ func beaconSetup(o *NodeOptions) (*setup.Setup, error) {
 		s.ICEServers = o.ICEServers
 	}
 	store := filepath.Join(o.Data, beaconStore)
-	_, err = os.Stat(store)
-	isMissing := errors.Is(err, fs.ErrNotExist)
+	isMissing := !hasContent(store)
 	if k.FirstStart && isMissing {
 		err = beginFirstStart(store)
 		if err != nil {
@@ -158,7 +193,7 @@ func beaconSetup(o *NodeOptions) (*setup.Setup, error) {
 	}
 	s.FirstStart = exists(store + firstStartSuffix)
 	if k.IssuerSecret == nil && !s.FirstStart && isMissing {
-		o.log(store + " is missing: the beacon starts empty, and has only what its peers still hold")
+		o.log(store + " is missing or empty: the beacon starts empty, and has only what its peers still hold")
 	}
 	if !k.FirstStart {
 		return &s, nil
@@ -172,7 +207,7 @@ func readBeaconKeys(dir string) (*beaconKeys, error) {
 	k := new(beaconKeys)
 	err := keyfile.Read(path, k, k.check)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("there is no %s: copy it from the data folder of `lgos-sim live`, or name that with --data", path)
+		return nil, &keyfile.Damage{Path: path, Problem: "is missing", Fix: "copy it from the data folder of `lgos-sim live`, or name that with --data"}
 	}
 	return k, err
 }
@@ -223,12 +258,17 @@ func beaconKeysOf(o *Options, k *keys, s *space, server int) *beaconKeys {
 	return b
 }
 
+// anotherSpaces returns the error for a beaconFile that does not match the serverFile beside it.
+func anotherSpaces(path string) error {
+	return &keyfile.Damage{Path: path, Problem: "belongs to another space than " + serverFile, Fix: "give each space its own --data folder"}
+}
+
 func writeBeaconFile(dir string, want *beaconKeys) error {
 	path := filepath.Join(dir, beaconFile)
 	have, err := readBeaconKeys(dir)
 	if err == nil {
 		if !bytes.Equal(have.Space, want.Space) {
-			return fmt.Errorf("%s belongs to another space than %s: give each space its own --data folder", path, serverFile)
+			return anotherSpaces(path)
 		}
 		want.FirstStart = have.FirstStart
 		if reflect.DeepEqual(have, want) {

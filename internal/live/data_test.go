@@ -37,6 +37,7 @@ func TestBadOptionsWriteNothing(t *testing.T) {
 		"--max-spaces -1":        func(o *Options) { o.Spaces.Total = -1 },
 		"must be at least 1":     func(o *Options) { o.Spaces.Total = 1 },
 		"--space-quota 50 bytes": func(o *Options) { o.Spaces.Quota = 50 },
+		"--space-store 50 bytes": func(o *Options) { o.Spaces.Store = 50 },
 		"hand out the plain":     func(o *Options) { o.Sealed, o.Gun = true, true },
 	} {
 		data := filepath.Join(t.TempDir(), "data")

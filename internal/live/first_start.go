@@ -7,7 +7,6 @@ import (
 	"crypto/hmac"
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -84,17 +83,4 @@ func (s *Server) grantFirstStart(ctx context.Context, r *setup.FirstStartRequest
 	}
 	k.Unstarted = slices.Delete(k.Unstarted, i, i+1)
 	return &setup.FirstStart{Granted: finality.Height == 0}, k.save(s.options.Data)
-}
-
-// withdrawFirstStarts keeps a restored server from granting a first start that it has granted since the backup.
-func withdrawFirstStarts(dir string) error {
-	if !exists(filepath.Join(dir, serverFile)) {
-		return nil
-	}
-	k, err := readKeys(dir)
-	if err != nil || len(k.Unstarted) == 0 {
-		return err
-	}
-	k.Unstarted = nil
-	return keyfile.Write(filepath.Join(dir, serverFile), k)
 }

@@ -3,6 +3,7 @@
 package live
 
 import (
+	"cmp"
 	"context"
 	"crypto/aes"
 	"crypto/cipher"
@@ -47,24 +48,42 @@ func (s *Server) keysForFollower(r *setup.FoundedRequest) (setup.Founded, error)
 	if number < 1 || !hmac.Equal(r.Proof, followerProof(seed)) {
 		return setup.Founded{}, errNoFurtherBeacon
 	}
+	reply := setup.Founded{Lost: s.noteLost(r.Have)}
 	var lacking []*beaconKeys
 	for _, f := range s.foundedServers() {
+		folder := folderOf(f.space.id)
+		needsKeys := !slices.Contains(r.Have, folder) || slices.Contains(r.Unescrowed, folder)
 		// A space that is not ready cannot grant the beacon its first start.
-		if f.isReady() && !slices.Contains(r.Have, folderOf(f.space.id)) && len(lacking) < keysPerReply {
+		if needsKeys && f.isReady() && len(lacking) < keysPerReply {
 			lacking = append(lacking, beaconKeysOf(&f.options, f.keys, f.space, number))
 		}
 	}
 	if len(lacking) == 0 {
-		return setup.Founded{}, nil
+		return reply, nil
 	}
 	plain, err := json.Marshal(lacking)
-	return setup.Founded{Keys: followerCipher(seed).Seal(nil, nil, plain, nil)}, err
+	reply.Keys = followerCipher(seed).Seal(nil, nil, plain, nil)
+	return reply, err
+}
+
+// noteLost returns those of a further server's folders whose spaces the first server has lost, and counts them as missing.
+func (s *Server) noteLost(folders []string) (lost []string) {
+	s.founding.Lock()
+	defer s.founding.Unlock()
+	used := s.usedFolders()
+	for _, folder := range folders[:min(len(folders), maxFounded)] {
+		if isSpaceFolder(folder) && !slices.Contains(used, folder) && !s.wasRemoved(folder) {
+			s.noteIdle(folder, lostKeys, "a further server has this space, and this one waits to get it back")
+			lost = append(lost, folder)
+		}
+	}
+	return lost
 }
 
 var errNoFurtherBeacon = &server.Refusal{Why: "that is not a further beacon of this space"}
 
 // follow has a further server run each space that is founded on the first, until it closes. It never drops one, since the first
-// server may lack a space only because it was restored from an older backup.
+// server may lack a space only because it was restored from an older backup. It gives such a space back.
 func (s *Server) follow(own *beaconKeys) {
 	ctx, cancel := context.WithCancel(context.Background())
 	stopped := make(chan struct{})
@@ -99,25 +118,42 @@ func sleep(ctx context.Context, d time.Duration) {
 	}
 }
 
-// fetchFounded asks the first server once, and starts the spaces in its reply.
+// fetchFounded asks the first server once, starts the spaces in its reply, and returns those that the reply asks for.
 func (s *Server) fetchFounded(ctx context.Context, own *beaconKeys) error {
 	ctx, cancel := context.WithTimeout(ctx, followTimeout)
 	defer cancel()
-	request := setup.FoundedRequest{Beacon: own.Address, Proof: followerProof(own.AddressSeed), Wait: s.knowsAll.Load()}
+	request := setup.FoundedRequest{Beacon: own.Address, Proof: followerProof(own.AddressSeed), Have: s.usedFolders(), Wait: s.knowsAll.Load()}
 	for _, f := range s.foundedServers() {
-		request.Have = append(request.Have, folderOf(f.space.id))
+		if f.returnable == nil {
+			request.Unescrowed = append(request.Unescrowed, folderOf(f.space.id))
+		}
 	}
 	var reply setup.Founded
-	_, err := native.Post(ctx, s.space.servers[0].URL, setup.FoundedPath, request, &reply)
+	_, err := native.Post(ctx, s.servers[0].URL, setup.FoundedPath, request, &reply)
 	if err != nil {
 		return err
 	}
-	if reply.Keys == nil {
-		s.knowsAll.Store(true)
-		return nil
+	if reply.Keys != nil {
+		err = s.adoptAllFetched(own, reply.Keys)
 	}
+	if err != nil {
+		return fmt.Errorf("its keys of a founded space cannot be used: %w", err)
+	}
+	for _, f := range s.foundedServers() {
+		if f.returnable != nil && slices.Contains(reply.Lost, folderOf(f.space.id)) {
+			_, failure := native.Post(ctx, s.servers[0].URL, setup.ReturnPath, f.returnable, new(struct{}))
+			err = cmp.Or(err, failure)
+		}
+	}
+	if err == nil && reply.Keys == nil {
+		s.knowsAll.Store(true)
+	}
+	return err
+}
+
+func (s *Server) adoptAllFetched(own *beaconKeys, encrypted []byte) error {
 	var files []*beaconKeys
-	plain, err := followerCipher(own.AddressSeed).Open(nil, nil, reply.Keys, nil)
+	plain, err := followerCipher(own.AddressSeed).Open(nil, nil, encrypted, nil)
 	if err == nil {
 		err = json.Unmarshal(plain, &files)
 	}
@@ -126,12 +162,10 @@ func (s *Server) fetchFounded(ctx context.Context, own *beaconKeys) error {
 			err = s.adoptFetched(k)
 		}
 	}
-	if err != nil {
-		return fmt.Errorf("its keys of a founded space cannot be used: %w", err)
-	}
-	return nil
+	return err
 }
 
+// adoptFetched starts a space. Of one that runs, it only replaces the file, which then has an escrow.
 func (s *Server) adoptFetched(k *beaconKeys) error {
 	err := k.check()
 	if err != nil {
@@ -139,7 +173,13 @@ func (s *Server) adoptFetched(k *beaconKeys) error {
 	}
 	s.founding.Lock()
 	defer s.founding.Unlock()
-	f, err := s.createFounded(op.SpaceID(k.Space), func(dir string) error { return writeKeyFile(filepath.Join(dir, beaconFile), k) })
+	write := func(dir string) error { return writeKeyFile(filepath.Join(dir, beaconFile), k) }
+	f := s.foundedWith(op.SpaceID(k.Space))
+	if f != nil {
+		f.returnable = returnOf(k)
+		return write(f.options.Data)
+	}
+	f, err = s.createFounded(op.SpaceID(k.Space), write)
 	if err == nil {
 		s.options.log("this beacon now also stores " + f.describe().String())
 	}

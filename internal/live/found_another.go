@@ -18,6 +18,7 @@ type SpaceLimits struct {
 	PerMember int    // that one identity has founded
 	Quota     uint64 // of each new one; see op.Charter
 	Files     int64  // the bytes of files that this server keeps for each; if zero, as many as for the first space
+	Store     int64  // the bytes of each one's store on this server, whoever has written them; see foundedStore
 }
 
 // DefaultSpaceLimits returns the defaults of the command's flags.
@@ -37,7 +38,24 @@ func (l SpaceLimits) check() error {
 	case l.Quota != 0 && l.Quota < minQuota:
 		return fmt.Errorf("--space-quota %d bytes would not hold a few messages: write a size such as 50MB", l.Quota)
 	}
+	return l.checkStore()
+}
+
+const (
+	minStore        = 1_000_000
+	defaultStoreOps = 1 << 30 // the room beside the files, unless the operator sets Store
+)
+
+func (l SpaceLimits) checkStore() error {
+	if l.Store != 0 && l.Store < minStore {
+		return fmt.Errorf("--space-store %d bytes is less than 1MB: write a size such as 500MB", l.Store)
+	}
 	return nil
+}
+
+// foundedStore returns the limit on the store of a founded space. No quota could replace it, since none binds an owner.
+func (o *Options) foundedStore() int64 {
+	return cmp.Or(o.Spaces.Store, o.foundedFiles().Kept+defaultStoreOps)
 }
 
 // foundedFiles returns the limits on the files of a founded space.
@@ -52,11 +70,13 @@ func (o *Options) foundedFiles() setup.FileLimits {
 // genesis. That secret must not outlast the process: an old genesis could then found a space again that the operator has removed
 // or a restore has lost, with a beacon that takes itself for new and votes twice.
 func (s *Server) foundAnother(r *setup.FoundRequest) (setup.Pending, error) {
-	if s.keys == nil {
+	switch {
+	case s.isFurther():
 		return setup.Pending{}, &server.Refusal{Why: "only the first server founds spaces"}
-	}
-	if !s.started.Load() {
+	case !s.started.Load():
 		return setup.Pending{}, errStarting
+	case s.Stopped: // the further servers would not get the space
+		return setup.Pending{}, errStopped
 	}
 	s.founding.Lock()
 	defer s.founding.Unlock()
@@ -88,6 +108,7 @@ func (s *Server) foundAnother(r *setup.FoundRequest) (setup.Pending, error) {
 		s.options.log("cannot found a space: " + err.Error())
 		return setup.Pending{}, err
 	}
+	s.recordFounded()
 	s.options.log("a member has founded " + f.describe().String())
 	return f.answerFounder(founder)
 }

@@ -73,21 +73,92 @@ func (s *Server) foundedServers() []*Server {
 	return slices.Clip(s.founded)
 }
 
-// readFounded reads the keys of all founded spaces. It must precede the routes: until those know a space they refuse its
-// members, and a tab does not repeat a request that was refused.
-func (s *Server) readFounded() error {
-	folders, err := FoundedFolders(s.options.Data)
-	if err != nil {
-		return err
-	}
-	for _, folder := range folders {
-		_, err = s.addFounded(filepath.Join(s.options.Data, folder))
-		if err != nil {
-			return err
+// foundedWith returns the server of a founded space, or nil.
+func (s *Server) foundedWith(id op.SpaceID) *Server {
+	for _, f := range s.foundedServers() {
+		if f.space.id == id {
+			return f
 		}
 	}
 	return nil
 }
+
+// idleCause says why a server does not have the keys of a founded space. It is zero for a space that runs, or is unknown.
+type idleCause int
+
+const (
+	damagedKeys idleCause = 1 + iota // the file stays as it is, until the operator acts
+	lostKeys                         // the server takes them from whoever has them
+	removed                          // the operator has deleted the folder, and a member has tried to return the space
+)
+
+func (s *Server) idleCauseOf(folder string) idleCause {
+	s.listing.Lock()
+	defer s.listing.Unlock()
+	return s.idle[folder]
+}
+
+// noteIdle records why a space does not run. It logs a line if that is news.
+func (s *Server) noteIdle(folder string, cause idleCause, line string) {
+	s.listing.Lock()
+	isNews := s.idle[folder] != cause
+	s.idle[folder] = cause
+	s.listing.Unlock()
+	if isNews {
+		s.options.log("space " + folder + ": " + line)
+	}
+}
+
+func (s *Server) idleFolders(cause idleCause) (folders []string) {
+	s.listing.Lock()
+	defer s.listing.Unlock()
+	for folder, c := range s.idle {
+		if c == cause {
+			folders = append(folders, folder)
+		}
+	}
+	return folders
+}
+
+// usedFolders returns the names of the folders that have keys, usable or not.
+func (s *Server) usedFolders() []string {
+	folders := s.idleFolders(damagedKeys)
+	for _, f := range s.foundedServers() {
+		folders = append(folders, folderOf(f.space.id))
+	}
+	return folders
+}
+
+func (s *Server) pathOf(folder string) string {
+	return filepath.Join(s.options.Data, spacesFolder, folder)
+}
+
+// readFounded reads the keys of all founded spaces. It must precede the routes: until those know a space they refuse its
+// members, and a tab does not repeat a request that was refused.
+func (s *Server) readFounded() error {
+	folders, err := FoundedFolders(s.options.Data)
+	keyFile := serverFile
+	if s.isFurther() {
+		keyFile = beaconFile
+	}
+	for _, folder := range folders {
+		dir, name := filepath.Join(s.options.Data, folder), filepath.Base(folder)
+		if !exists(filepath.Join(dir, keyFile)) {
+			s.noteIdle(name, lostKeys, keyFile+" is missing: the server waits to get it back")
+			continue
+		}
+		_, failure := s.addFounded(dir)
+		if damage, isDamage := errors.AsType[*keyfile.Damage](failure); isDamage {
+			damage.Fix = "move that file away, but not its folder, and the next start gets the keys back"
+		}
+		if failure != nil {
+			s.noteIdle(name, damagedKeys, stoppedText+failure.Error())
+		}
+	}
+	return err
+}
+
+const stoppedText = "it has stopped until the server's next start: "
 
 // addFounded lists the space in a folder, and does not start it.
 func (s *Server) addFounded(dir string) (*Server, error) {
@@ -104,37 +175,55 @@ func (s *Server) addFounded(dir string) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	if f.space.kind == "" || folderOf(f.space.id) != filepath.Base(dir) {
-		return nil, fmt.Errorf("%s does not have the keys of the founded space of that name: restore it from a backup, or move it away", dir)
-	}
 	f.Name = f.space.Name
 	s.listing.Lock()
 	defer s.listing.Unlock()
 	s.founded = append(s.founded, f)
+	delete(s.idle, filepath.Base(dir))
 	return f, nil
 }
 
 // readFoundedKeys sets the space of a founded one. Its servers are those of the first space, wherever they have moved.
 func (s *Server) readFoundedKeys() error {
 	dir, first := s.options.Data, s.parent
-	if first.keys == nil {
+	if s.isFurther() {
 		k, err := readBeaconKeys(dir)
-		if err == nil {
-			s.space, err = k.space(first.space.servers)
+		if err != nil {
+			return err
 		}
-		return err
+		s.returnable = returnOf(k)
+		s.space, err = k.space(first.servers)
+		return cmp.Or(err, checkFolder(filepath.Join(dir, beaconFile), k.Genesis, k.Kind))
 	}
 	k, err := readKeys(dir)
+	path := filepath.Join(dir, serverFile)
+	switch {
+	case err != nil:
+		return err
+	case k == nil || first.keys != nil && len(k.BeaconURLs) != len(first.BeaconURLs):
+		return &keyfile.Damage{Path: path, Problem: "has no space that was founded on these servers"}
+	case len(k.BeaconURLs) == len(first.BeaconURLs):
+		k.BeaconURLs = first.BeaconURLs
+	}
+	err = checkFolder(path, k.Genesis, k.Kind)
 	if err != nil {
 		return err
 	}
-	if k == nil || k.Genesis == nil || len(k.BeaconURLs) != len(first.BeaconURLs) {
-		return fmt.Errorf("%s has no space that was founded on these servers: restore it from a backup, or move it away", dir)
-	}
-	k.BeaconURLs = first.BeaconURLs
 	s.keys = k
 	s.space, err = k.space(s.URL)
+	if err == nil && first.keys != nil {
+		s.space.escrow = first.keys.escrowOf(s.space.id, k)
+	}
 	return err
+}
+
+// checkFolder verifies that a key file with a genesis and a kind is that of the founded space after which its folder is named.
+func checkFolder(path string, genesis []byte, kind setup.Kind) error {
+	space, err := newSpace(genesis, kind, nil, nil)
+	if err != nil || kind == "" || folderOf(space.id) != filepath.Base(filepath.Dir(path)) {
+		return &keyfile.Damage{Path: path, Problem: "does not have the keys of the founded space of that name"}
+	}
+	return nil
 }
 
 // startAllFounded starts the spaces that readFounded has listed.
@@ -149,7 +238,7 @@ func (s *Server) startAllFounded() {
 // other spaces running.
 func (s *Server) startFounded() {
 	var err error
-	if s.keys == nil {
+	if s.isFurther() {
 		err = s.startFurtherNode()
 	} else {
 		err = s.startSpace(false)
@@ -159,13 +248,18 @@ func (s *Server) startFounded() {
 	}
 }
 
-// createFounded has write fill the folder of a new space, and starts that. The caller holds s.founding.
+// createFounded has write fill the folder of a space that is new or has lost its keys, and starts that. The caller holds s.founding.
 func (s *Server) createFounded(id op.SpaceID, write func(dir string) error) (*Server, error) {
 	if s.isClosed() {
 		return nil, errors.New("the server is stopping")
 	}
-	dir := filepath.Join(s.options.Data, spacesFolder, folderOf(id))
-	err := createWhole(dir, write)
+	dir := s.pathOf(folderOf(id))
+	var err error
+	if exists(dir) {
+		err = write(dir)
+	} else {
+		err = createWhole(dir, write)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be written: %w", dir, err)
 	}
@@ -217,7 +311,7 @@ func (s *Server) closeFounded() error {
 // hosted returns what the routes need of the server's own space.
 func (s *Server) hosted(issuer secret) server.Hosted {
 	h := server.Hosted{Issuer: issuer.publicKey("issuer"), Space: members{s}, Charter: charter{s}}
-	if s.keys != nil {
+	if !s.isFurther() {
 		h.FirstStart = s.grantFirstStart
 	}
 	return h

@@ -305,16 +305,6 @@ func TestDamagedFoundedSpace(t *testing.T) {
 	if status != http.StatusOK || h.Founded != (foundedHealth{Spaces: 3, Failing: 2}) || len(s.failed) > 0 {
 		t.Errorf("the health is %d, %+v, and the server has %d failures", status, h, len(s.failed))
 	}
-	check(t, s.Close())
-
-	o.Log = nil
-	misnamed := filepath.Join(filepath.Dir(folder), strings.Repeat("0", 16))
-	check(t, os.Rename(folder, misnamed))
-	_, err := Start(o)
-	expectError(t, err, "does not have the keys of the founded space of that name")
-	check(t, os.WriteFile(filepath.Join(misnamed, serverFile), []byte("{"), 0o600))
-	_, err = Start(o)
-	expectError(t, err, "server.json cannot be used")
 }
 
 // TestFoundedSpacesSurviveAKill kills the server in the middle of one space's writes, before another has any. It also leaves

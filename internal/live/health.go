@@ -15,11 +15,13 @@ import (
 const (
 	healthPath    = "/health"
 	healthTimeout = 5 * time.Second
+
+	diskFull = "disk-full"
 )
 
 // health is the body of GET /health.
 type health struct {
-	Status string `json:"status"` // "ok" or "waiting", or with the status 503 "unresponsive" or "disk-full"
+	Status string `json:"status"` // "ok" or "waiting", or with the status 503 "unresponsive", "disk-full" or "damaged"
 
 	Peers            int `json:"peers"`             // the tabs and other clients to which the node has a connection
 	Beacons          int `json:"beacons"`           // of the space
@@ -36,15 +38,21 @@ type health struct {
 type foundedHealth struct {
 	Spaces  int `json:"spaces"`
 	Failing int `json:"failing"` // not running, or with a full disk
+	Missing int `json:"missing"` // lost, and not back yet from another server or a member
 	Stalled int `json:"stalled"`
 }
 
 func (s *Server) checkFounded(ctx context.Context) (all foundedHealth) {
+	all.Failing, all.Missing = len(s.idleFolders(damagedKeys)), len(s.idleFolders(lostKeys))
+	all.Spaces = all.Failing + all.Missing
 	for _, f := range s.foundedServers() {
 		all.Spaces++
 		h, working := f.checkHealth(ctx)
 		if !working || !f.isReady() {
 			all.Failing++
+		}
+		if working && f.hasLostContent() {
+			all.Missing++
 		}
 		if h.Stall != nil {
 			all.Stalled++
@@ -57,6 +65,9 @@ func (s *Server) health(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTimeout)
 	defer cancel()
 	h, working := s.checkHealth(ctx)
+	if s.damaged.Load() {
+		h.Status, working = "damaged", false
+	}
 	h.Founded = s.checkFounded(ctx)
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
@@ -92,7 +103,7 @@ func (s *Server) checkHealth(ctx context.Context) (h health, working bool) {
 	}
 	h.Stall = diagnoseStall(finality, h, s.node.LostVotes(), s.Sealed)
 	if status.DiskFull {
-		h.Status = "disk-full"
+		h.Status = diskFull
 	}
 	return h, !status.DiskFull
 }

@@ -45,6 +45,10 @@ type keys struct {
 	VoterKey  string      `json:"voter_key,omitempty"` // see chooseVoterKey; set by an upgrade
 
 	Kind setup.Kind `json:"kind,omitempty"` // of a space that a member has founded beside the first
+
+	// Founded names the folders of all founded spaces that this server has had. One that is named and gone was removed by the
+	// operator, and must stay away. One that is not named is newer than the backup from which this file comes.
+	Founded []string `json:"founded,omitempty"`
 }
 
 // readKeys reads a data folder's keys. It returns nil if the folder is new.
@@ -58,7 +62,7 @@ func readKeys(dir string) (*keys, error) {
 	for _, other := range []string{beaconFile, beaconStore, ownerStore, gatewayStore, spacesFolder} {
 		_, err := os.Lstat(filepath.Join(dir, other))
 		if err == nil {
-			return nil, fmt.Errorf("%s is missing, but %s is there: restore it, or choose another --data folder", path, other)
+			return nil, &keyfile.Damage{Path: path, Problem: "is missing, but " + other + " is there", Fix: "restore it, or choose another --data folder"}
 		}
 	}
 	return nil, nil
@@ -99,6 +103,20 @@ func writeKeyFile(path string, value any) error {
 	}
 	leaveToFolderOwner(path)
 	return nil
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return !errors.Is(err, fs.ErrNotExist)
+}
+
+// hasContent is exists, but false for an empty file.
+func hasContent(path string) bool {
+	info, err := os.Stat(path)
+	if err != nil {
+		return !errors.Is(err, fs.ErrNotExist)
+	}
+	return info.Size() > 0
 }
 
 // leaveToFolderOwner keeps one start as root, as for --new-links, from locking the service out. A failure does not stop this

@@ -28,6 +28,9 @@ import (
 const serveArgument = "serve"
 
 func TestMain(m *testing.M) {
+	if len(os.Args) == 6 && os.Args[1] == crashArgument {
+		runUntilCrash(os.Args[2], os.Args[3], os.Args[4], os.Args[5])
+	}
 	if len(os.Args) < 4 || os.Args[1] != serveArgument {
 		os.Exit(m.Run())
 	}

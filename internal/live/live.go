@@ -40,6 +40,7 @@ type Server struct {
 	Loopback bool   // only this host can reach it
 	Name     string // of the space
 	Sealed   bool
+	Stopped  bool // a damaged file keeps the first space from running; only the founded ones do
 
 	// Only the first server has the following.
 	Founded                 bool   // by this start
@@ -50,8 +51,9 @@ type Server struct {
 	GunIdentity             op.Key
 
 	options Options
-	keys    *keys     // nil on a further server
-	service step.Addr // its own
+	keys    *keys          // nil on a further server, and if they are damaged
+	service step.Addr      // its own
+	servers []setup.Server // on a further server: all, with their present URLs
 	routes  *server.Server
 	relay   *relay.Relay // or nil
 	port    *native.Port // the fixed one of all its beacons, or nil
@@ -73,14 +75,18 @@ type Server struct {
 	scanned  map[op.ID]bool  // operations searched for revocations
 	removed  map[op.Key]bool // the identities that those name
 
-	parent *Server // of a founded space. Only the server of a first space has the rest
+	parent     *Server              // of a founded space
+	returnable *setup.ReturnRequest // of one on a further server, unless v0.7 has fetched it; owned by follow
 
+	// Only the server of a first space has the rest.
+	damaged  atomic.Bool // see tolerateDamage
 	listing  sync.Mutex
-	founded  []*Server   // it only grows
-	founding sync.Mutex  // held from the check of the limits until the new space runs
-	offers   secret      // see foundAnother
-	started  atomic.Bool // the first server has started the founded spaces that it had
-	knowsAll atomic.Bool // a further server has all that the first has
+	founded  []*Server            // it only grows
+	idle     map[string]idleCause // by folder: the founded spaces of which the server knows, and whose keys it does not have
+	founding sync.Mutex           // held from the check of the limits until the new space runs
+	offers   secret               // see foundAnother
+	started  atomic.Bool          // the first server has started the founded spaces that it had
+	knowsAll atomic.Bool          // a further server has all that the first has
 }
 
 var errStarting = errors.New("the server is starting")
@@ -91,9 +97,11 @@ func Start(o Options) (*Server, error) { return run(o, (*Server).start) }
 func newServer(o Options) *Server {
 	return &Server{
 		options: o, service: setup.Service, failed: make(chan error, 1), ready: make(chan struct{}),
-		scanned: map[op.ID]bool{}, removed: map[op.Key]bool{}, offers: newSecret(),
+		scanned: map[op.ID]bool{}, removed: map[op.Key]bool{}, idle: map[string]idleCause{}, offers: newSecret(),
 	}
 }
+
+func (s *Server) isFurther() bool { return s.service != setup.Service }
 
 func run(o Options, start func(*Server) error) (*Server, error) {
 	s := newServer(o)
@@ -120,7 +128,8 @@ func (s *Server) start() error {
 	if slices.Contains(o.BeaconURLs, s.URL) {
 		return fmt.Errorf("--beacon-url %s is this server: name only the further ones", s.URL)
 	}
-	err = s.openData()
+	s.BeaconURLs, s.Sealed = o.BeaconURLs, o.Sealed // unless the keys say more
+	err = s.tolerateDamage(s.openData())
 	if err == nil {
 		err = s.readFounded()
 	}
@@ -128,15 +137,39 @@ func (s *Server) start() error {
 		return err
 	}
 	web.config.Origins = map[string][]string{gun.Path: gunOrigins}
-	s.serve(web, s.keys.issuer(), s.BeaconURLs)
-	if !s.AwaitsOwner {
-		err = s.startFirstSpace()
+	issuer := newSecret() // which has issued no address
+	if s.keys != nil {
+		issuer = s.keys.issuer()
+	}
+	s.serve(web, issuer, s.BeaconURLs)
+	if s.keys != nil && !s.AwaitsOwner {
+		err = s.tolerateDamage(s.startFirstSpace())
 	}
 	if err != nil {
 		return err
 	}
+	s.Stopped = s.damaged.Load() && !s.isReady()
 	s.startAllFounded()
+	if s.keys != nil {
+		s.recordFounded()
+		s.takeBackFromBeaconFiles()
+	}
 	s.started.Store(true)
+	return nil
+}
+
+// tolerateDamage returns an error of the first space's start, unless that is a damaged file and there are founded spaces. Those
+// must not be lost to their members because of it.
+func (s *Server) tolerateDamage(err error) error {
+	if _, isDamage := errors.AsType[*keyfile.Damage](err); !isDamage {
+		return err
+	}
+	founded, _ := FoundedFolders(s.options.Data)
+	if len(founded) == 0 {
+		return err
+	}
+	s.damaged.Store(true)
+	s.options.log(err.Error() + ". The spaces that members have founded run meanwhile")
 	return nil
 }
 
@@ -163,32 +196,35 @@ func (s *Server) startFirstSpace() error {
 	return nil
 }
 
-// lockData creates the data folder if it is missing, and keeps other servers out of it.
-func (s *Server) lockData() error {
-	dir := s.options.Data
+// lockData creates a data folder if it is missing, and keeps other servers and restores out of it.
+func lockData(dir string) (*flock.Flock, error) {
 	err := os.MkdirAll(dir, 0o700)
 	if err != nil {
-		return fmt.Errorf("--data %s cannot be a data folder: %w", dir, err)
+		return nil, fmt.Errorf("--data %s cannot be a data folder: %w", dir, err)
 	}
 	lock := flock.New(filepath.Join(dir, lockFile))
 	ctx, cancel := context.WithTimeout(context.Background(), lockWait)
 	defer cancel()
 	_, err = lock.TryLockContext(ctx, lockWait/10)
 	if errors.Is(err, context.DeadlineExceeded) {
-		return fmt.Errorf("--data %s is in use by another `lgos-sim live`: stop that one, or choose another folder", dir)
+		return nil, fmt.Errorf("--data %s is in use by another `lgos-sim live` or `restore`: stop that one, or choose another folder", dir)
 	}
 	if err != nil {
-		return fmt.Errorf("--data %s cannot be locked: %w", dir, keyfile.ExplainDenial(err))
+		return nil, fmt.Errorf("--data %s cannot be locked: %w", dir, keyfile.ExplainDenial(err))
 	}
 	leaveToFolderOwner(lock.Path())
-	s.onClose(lock.Close)
-	return nil
+	return lock, nil
 }
 
 // openData locks the data folder and reads or creates its keys.
 func (s *Server) openData() error {
 	o := &s.options
-	err := s.lockData()
+	lock, err := lockData(o.Data)
+	if err != nil {
+		return err
+	}
+	s.onClose(lock.Close)
+	err = checkNoRestore(o.Data)
 	if err != nil {
 		return err
 	}
@@ -293,6 +329,9 @@ func (s *Server) openNode(own *setup.Setup, store, firstServer string) (*native.
 		o.UDP = netip.AddrPortFrom(o.UDP.Addr(), 0) // the beacon has the fixed port
 	}
 	o.Port = s.port
+	if s.parent != nil {
+		o.MaxStore = s.parent.options.foundedStore()
+	}
 	own.Files = s.options.Files.WithDefaults()
 	o.Setup, o.Store, o.Backups = own, filepath.Join(s.options.Data, store), own.Beacon
 	o.Server, o.Servers = firstServer, []setup.Server{{Service: s.service, URL: s.LocalURL}}
@@ -371,7 +410,7 @@ func (s *Server) Wait(ctx context.Context) error {
 // fail ends Wait, unless an earlier error does. Nobody waits for a founded space, which logs the error.
 func (s *Server) fail(err error) {
 	if s.parent != nil && !errors.Is(err, native.ErrClosed) {
-		s.options.log("it has stopped until the server's next start: " + err.Error())
+		s.options.log(stoppedText + err.Error())
 	}
 	select {
 	case s.failed <- err:

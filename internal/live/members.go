@@ -14,17 +14,43 @@ import (
 // members implements server.Space.
 type members struct{ *Server }
 
+var errStopped = errors.New("the space is starting, or has stopped")
+
+// Holds refuses only a space of which the server is sure that it is none of its own, since a tab does not repeat that request.
 func (m members) Holds(id op.SpaceID) error {
 	running := m.isRunning()
 	switch {
 	case running && id == m.space.id:
 		return nil
-	case m.keys == nil && !m.knowsAll.Load():
+	case m.idleCauseOf(folderOf(id)) == lostKeys:
+		return server.ErrLost
+	case m.idleCauseOf(folderOf(id)) == damagedKeys:
+		return errStopped
+	case m.isFurther() && !m.knowsAll.Load():
 		return errors.New("the first server may have that space")
 	case running || m.AwaitsOwner && !m.isReady():
-		return &server.Refusal{Why: "this server runs another space"}
+		return errAnotherSpace
 	}
-	return errors.New("the space is starting, or has stopped")
+	return errStopped
+}
+
+var errAnotherSpace = &server.Refusal{Why: "this server runs another space"}
+
+func (m members) Loss(id op.SpaceID) setup.Loss {
+	err := m.Holds(id)
+	switch {
+	case errors.Is(err, server.ErrLost) || errors.Is(err, errAnotherSpace):
+		return setup.LostKeys
+	case err == nil && m.hasLostContent():
+		return setup.LostContent
+	}
+	return ""
+}
+
+// hasLostContent reports whether the beacon of a founded space has started without its store, and has got nothing from its peers
+// yet. A beacon that has run since the founding has a record of its votes.
+func (s *Server) hasLostContent() bool {
+	return s.parent != nil && s.isRunning() && s.node.LostVotes() && members{s}.Operations() <= 1
 }
 
 func (m members) Role(identity op.Key) op.Role { return m.roles.get(identity, m.node.Roles) }
@@ -44,7 +70,7 @@ func (m members) Admission(member *setup.Member) *setup.Admission {
 func (s *Server) admission(identity []byte, addressKey op.Key) *setup.Admission {
 	a := s.space.admission(s.space.addressOf(addressKey), addressKey, s.iceServersFor(identity))
 	a.Files = s.options.Files.WithDefaults()
-	if s.service != setup.Service {
+	if s.isFurther() {
 		a.From = s.service
 	}
 	return &a

@@ -46,7 +46,7 @@ type Options struct {
 	TLSCert, TLSKey string   // PEM files
 	Relay           string   // the [IP]:PORT of a TURN relay, if there is to be one
 
-	Spaces SpaceLimits // a further server uses only their Files
+	Spaces SpaceLimits // a further server uses only their Files and Store
 
 	// Of a first space that is founded. For one that exists, they must be zero or agree with it.
 	Name       string   // DefaultName if empty

@@ -34,11 +34,13 @@ func serviceOf(server int) step.Addr {
 
 func beaconOf(server int) step.Addr { return serviceOf(server) + 1 }
 
+const secretBytes = 32
+
 // secret is a seed from which keys derive.
 type secret []byte
 
 func newSecret() secret {
-	s := make(secret, 32)
+	s := make(secret, secretBytes)
 	rand.Read(s)
 	return s
 }
@@ -62,6 +64,7 @@ type space struct {
 	kind    setup.Kind
 	issuer  secret         // from which the issuer's key and the addresses derive
 	servers []setup.Server // nil if there is only one
+	escrow  []byte         // only the first server has it, of a founded space
 }
 
 func newSpace(genesis []byte, kind setup.Kind, issuer secret, servers []setup.Server) (*space, error) {
@@ -94,6 +97,6 @@ func (s *space) admission(addr step.Addr, key op.Key, iceServers []string) setup
 	return setup.Admission{
 		Name: s.Name, Space: s.id[:], Genesis: s.genesis, Beacons: s.beacons(), Address: addr,
 		Certificate: overlay.Certify(issuer, addr, key), Issuer: public[:], ICEServers: append([]string{}, iceServers...),
-		Servers: s.servers, Quota: s.Quota, Kind: s.kind,
+		Servers: s.servers, Quota: s.Quota, Kind: s.kind, Escrow: s.escrow,
 	}
 }

@@ -3,7 +3,9 @@
 package live
 
 import (
+	"cmp"
 	"context"
+	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -11,6 +13,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/native"
+	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
 
@@ -56,24 +59,33 @@ func diagnoseStall(f native.Finality, h health, lostVotes, sealed bool) *stall {
 	return &stall{"too-few-votes", "too few beacons vote", "check that all run and have disk space; if most were restored or wiped, " + force}
 }
 
-// serveStall tells a page whether checkpoints have stalled, in the founded space that the query names or else in the first.
-// A newcomer has no node to ask, and a member's knows it only once work has waited.
+// spaceState is the body of GET /stall.
+type spaceState struct {
+	Stalled bool       `json:"stalled"`
+	Full    bool       `json:"full,omitempty"` // the server has no room for the space's writes
+	Loss    setup.Loss `json:"loss,omitempty"`
+}
+
+// serveStall tells a page what is wrong with the founded space that the query names, or else with the first.
+// A newcomer has no node to ask, and a member's knows of a stall only once work has waited.
 // Unlike the rest of the health, the space's pages on other origins may read this.
 func (s *Server) serveStall(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTimeout)
 	defer cancel()
+	var state spaceState
 	asked := s
-	for _, f := range s.foundedServers() {
-		if f.space.id.String() == r.URL.Query().Get("space") {
-			asked = f
-		}
+	id, err := hex.DecodeString(r.URL.Query().Get("space"))
+	if err == nil && len(id) == len(op.SpaceID{}) {
+		asked = cmp.Or(s.foundedWith(op.SpaceID(id)), s)
+		state.Loss = members{asked}.Loss(op.SpaceID(id))
 	}
 	h, _ := asked.checkHealth(ctx)
+	if state.Loss != setup.LostKeys {
+		state.Stalled, state.Full = h.Stall != nil, h.Status == diskFull
+	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
-	json.NewEncoder(w).Encode(struct { // it fails only if the client has gone
-		Stalled bool `json:"stalled"`
-	}{h.Stall != nil})
+	json.NewEncoder(w).Encode(state) // it fails only if the client has gone
 }
 
 // watchStalls logs each stall and its end, until the node stops.

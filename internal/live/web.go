@@ -132,8 +132,8 @@ func (s *Server) listenTCP(address string) (net.Listener, error) {
 func (s *Server) serve(w *web, issuer secret, otherServers []string) {
 	c := w.config
 	c.Hosted, c.Admit, c.Found = s.hosted(issuer), s.admit, s.foundAnother
-	if s.keys != nil {
-		c.Founded = s.keysForFollower
+	if !s.isFurther() {
+		c.Founded, c.Return = s.keysForFollower, s.serveReturn
 	}
 	c.Pages, c.AnyPage = slices.Concat(c.Pages, otherServers), s.Sealed
 	s.routes = server.New(c)

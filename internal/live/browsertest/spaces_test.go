@@ -12,3 +12,10 @@ func TestSpaces(t *testing.T) {
 	slow.Skip(t)
 	run(t, "spaces.mjs")
 }
+
+// TestLostSpace restores a lone server from a backup that is older than a space. The page must say so, keep its copy, and bring the
+// space back. A space that the operator has removed must stay away.
+func TestLostSpace(t *testing.T) {
+	slow.Skip(t)
+	run(t, "lost-space.mjs")
+}

@@ -67,7 +67,22 @@ func Read(path string, value any, check func() error) error {
 	if err == nil || ofSystem {
 		return ExplainDenial(err)
 	}
-	return fmt.Errorf("%s cannot be used (%w): restore it from a backup, or choose another --data folder", path, err)
+	return &Damage{Path: path, Problem: fmt.Sprintf("cannot be used (%v)", err), Fix: "restore it from a backup, or choose another --data folder"}
+}
+
+// Damage is the error for a file of a data folder whose content is wrong, as opposed to one that the system denies. It concerns
+// only the space of that file.
+type Damage struct {
+	Path    string
+	Problem string // continues a sentence that begins with Path
+	Fix     string // may be empty
+}
+
+func (d *Damage) Error() string {
+	if d.Fix == "" {
+		return d.Path + " " + d.Problem
+	}
+	return d.Path + " " + d.Problem + ": " + d.Fix
 }
 
 // ExplainDenial adds the fix to an error that denies access to a file of a data folder. It returns others unchanged.

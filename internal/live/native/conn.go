@@ -243,7 +243,7 @@ type Status struct {
 func (n *Node) Status(ctx context.Context) (Status, error) {
 	answer := make(chan Status, 1)
 	go n.post(func() {
-		s := Status{DiskFull: n.full}
+		s := Status{DiskFull: n.isFull()}
 		for c := range n.live {
 			if c.link != nil {
 				s.Connected = append(s.Connected, c.peer)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"time"
 
 	bolterrors "go.etcd.io/bbolt/errors"
 
@@ -22,10 +23,11 @@ type disk struct {
 	openingReads []step.Read // which boot serves
 	queue        []diskWork  // the first is under way if busy is set
 	busy         bool
-	finished     int  // how much work has left the queue
-	full         bool // the last commit found no space
-	scrubbing    bool // after the last step, the process was removing erased text
-	hasVotes     bool // the store has a record under votesPrefix, or is about to
+	finished     int       // how much work has left the queue
+	full         bool      // the last commit that wrote anything found no space
+	refusedAt    time.Time // when a commit last found none
+	scrubbing    bool      // after the last step, the process was removing erased text
+	hasVotes     bool      // the store has a record under votesPrefix, or is about to
 }
 
 // diskWork is a commit, a read or a wipe.
@@ -115,10 +117,10 @@ func (n *Node) committed(work diskWork, err error) *step.Committed {
 		result.Err = step.Aborted
 	case err != nil:
 		result.Err = step.QuotaExceeded
-		if !n.full {
-			n.logf("%s has no space left; nothing more becomes durable here until it has", n.options.Store)
+		if !n.isFull() {
+			n.logFull(err)
 		}
-		n.full = true
+		n.full, n.refusedAt = true, time.Now()
 	case len(work.commit.Put) > 0:
 		n.full = false
 	}
@@ -130,9 +132,27 @@ func (n *Node) committed(work diskWork, err error) *step.Committed {
 	return result
 }
 
-// outOfSpace also compares texts, because bbolt does not wrap the error of growing its file.
+// refusalMemory is three times the period in which a node repeats a commit that has failed.
+const refusalMemory = 6 * time.Second
+
+// isFull reports whether the store lacks space. One successful commit does not prove the opposite: small ones fit into free pages
+// while the operations still wait. But for as long as those wait, their commit fails again and again.
+func (d *disk) isFull() bool { return d.full || time.Since(d.refusedAt) < refusalMemory }
+
+func (n *Node) logFull(err error) {
+	if n.options.MaxStore > 0 && isError(err, bolterrors.ErrMaxSizeReached) {
+		n.logf("%s has reached its limit of %d bytes; nothing more becomes durable here until that is raised", n.options.Store, n.options.MaxStore)
+		return
+	}
+	n.logf("%s has no space left; nothing more becomes durable here until it has", n.options.Store)
+}
+
 func outOfSpace(err error) bool {
-	return slices.ContainsFunc([]error{syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG, bolterrors.ErrMaxSizeReached}, func(full error) bool {
-		return errors.Is(err, full) || strings.HasSuffix(err.Error(), full.Error())
-	})
+	all := []error{syscall.ENOSPC, syscall.EDQUOT, syscall.EFBIG, bolterrors.ErrMaxSizeReached}
+	return slices.ContainsFunc(all, func(full error) bool { return isError(err, full) })
+}
+
+// isError also compares texts, because bbolt does not wrap the error of growing its file.
+func isError(err, target error) bool {
+	return errors.Is(err, target) || strings.HasSuffix(err.Error(), target.Error())
 }

@@ -9,6 +9,7 @@ package native
 import (
 	"context"
 	"crypto/rand"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"net/netip"
@@ -29,6 +30,8 @@ type Options struct {
 	Process sim.Process  // nil means the node that Setup configures
 	Log     func(string) // gets what an operator should know; may be nil
 	Backups bool         // let Snapshot copy the store while the node runs
+
+	MaxStore int64 // if not zero, the size beyond which Store does not grow; the node then has a full disk
 
 	Server  string         // the URL of the server with the first signaling service, unless it is that in Setup
 	Servers []setup.Server // likewise, of any service
@@ -80,8 +83,12 @@ func Open(o Options) (*Node, error) {
 	if err := n.network.init(&o); err != nil {
 		return nil, err
 	}
+	demands := storeOptions{maxBytes: o.MaxStore}
+	if o.Setup != nil && o.Process == nil {
+		demands.space = hex.EncodeToString(o.Setup.Space)
+	}
 	var err error
-	if n.store, err = openStore(o.Store); err != nil {
+	if n.store, err = openStore(o.Store, demands); err != nil {
 		n.transport.close()
 		return nil, err
 	}

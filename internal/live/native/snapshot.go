@@ -3,6 +3,7 @@
 package native
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 
 	bolt "go.etcd.io/bbolt"
 
+	"github.com/lifegraph-os/lgos-sim/internal/live/keyfile"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -135,6 +137,9 @@ func openSnapshot(path string) (io.ReadCloser, error) {
 		return conn, nil
 	}
 	s := &store{path: path}
+	if isEmpty(path) {
+		return nil, s.damaged(errors.New("it is empty"))
+	}
 	err = survive(func() (err error) {
 		s.db, err = bolt.Open(path, 0o600, &bolt.Options{Timeout: lockWait, ReadOnly: true})
 		return err
@@ -145,7 +150,10 @@ func openSnapshot(path string) (io.ReadCloser, error) {
 	r, w := io.Pipe()
 	go func() {
 		err := survive(func() error { return writeSnapshot(s.db, w) })
-		w.CloseWithError(errors.Join(err, s.close()))
+		if err != nil {
+			err = s.explain(err)
+		}
+		w.CloseWithError(cmp.Or(err, s.close()))
 	}()
 	return r, nil
 }
@@ -155,8 +163,9 @@ const intactPrefix = "beacon/"
 
 // MarkRestored checks a store that comes from a backup, and withdraws that statement. The beacon then counts in no quorum until
 // it has caught up. Otherwise it would vouch for writes that it has acknowledged since the backup, and no longer has.
-func MarkRestored(path string) error {
-	s, err := openStore(path)
+// If space is not empty, the store must be of the space whose id begins with these hexadecimal digits.
+func MarkRestored(path, space string) error {
+	s, err := openStore(path, storeOptions{space: space})
 	if err != nil {
 		return err
 	}
@@ -168,5 +177,8 @@ func MarkRestored(path string) error {
 		}
 		err = s.commit(commit)
 	}
-	return errors.Join(err, s.close())
+	if _, isDamage := errors.AsType[*keyfile.Damage](err); err != nil && !isDamage {
+		err = s.explain(err)
+	}
+	return cmp.Or(err, s.close())
 }

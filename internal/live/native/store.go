@@ -4,12 +4,15 @@ package native
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 	"os"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -31,6 +34,9 @@ const (
 // lockWait covers the time that the system takes to release the lock of a killed process.
 const lockWait = 500 * time.Millisecond
 
+// growthSteps is in how many steps, at least, a store grows to its limit. bbolt refuses a whole step that would pass it.
+const growthSteps = 32
+
 // store is a node's disk in a bbolt file. Every commit is synced, strict or not: bbolt's other mode risks the whole file.
 type store struct {
 	path string
@@ -42,8 +48,14 @@ type store struct {
 	copying sync.RWMutex // read-locked while a backup is made
 }
 
+// storeOptions are what openStore demands of a store. The zero value demands nothing.
+type storeOptions struct {
+	space    string // the id of its space in hexadecimal, of which spaceDigits suffice
+	maxBytes int64  // see Options.MaxStore
+}
+
 // openStore locks and checks a store, and counts the boot.
-func openStore(path string) (*store, error) {
+func openStore(path string, o storeOptions) (*store, error) {
 	s := &store{path: path}
 	var file *os.File
 	isNew := false
@@ -56,13 +68,17 @@ func openStore(path string) (*store, error) {
 		if s.db, err = bolt.Open(path, 0o600, options); err != nil {
 			return err
 		}
-		return s.db.View(s.check)
+		return s.db.View(func(tx *bolt.Tx) error { return cmp.Or(s.check(tx), checkSpace(tx, o.space)) })
 	})
+	if err == nil && o.maxBytes > 0 {
+		s.db.AllocSize = int(min(int64(s.db.AllocSize), o.maxBytes/growthSteps))
+	}
 	if err == nil {
 		err = s.countBoot()
 	}
 	if err == nil {
-		_ = keyfile.InheritOwner(path) // this process can use the store either way
+		s.db.MaxSize = int(min(o.maxBytes, math.MaxInt)) // only now, so that a store at its limit still opens and can be read
+		_ = keyfile.InheritOwner(path)                   // this process can use the store either way
 		s.file = file
 		s.unwiped.Store(true) // the last process may have ended before it wiped
 		s.wipe()
@@ -71,7 +87,8 @@ func openStore(path string) (*store, error) {
 	if s.db != nil {
 		s.db.Close()
 	} else if file != nil {
-		file.Close() // after a panic bbolt has left it open
+		unlock(file) // after a panic bbolt has left it open, locked and mapped
+		file.Close()
 	}
 	if isNew && s.db == nil && outOfSpace(err) {
 		os.Truncate(path, 0) // the next start would take a part of the first pages for a damaged store
@@ -108,7 +125,8 @@ func ofSystem(err error) bool {
 }
 
 func (s *store) damaged(err error) error {
-	return fmt.Errorf("%s is damaged (%w): restore it from a backup, or move it away to fetch the space from peers again", s.path, err)
+	const fix = "restore it from a backup, or move it away to fetch the space from peers again"
+	return &keyfile.Damage{Path: s.path, Problem: fmt.Sprintf("is damaged (%v)", err), Fix: fix}
 }
 
 // survive returns a panic as an error. bbolt panics or faults on damaged pages.
@@ -144,6 +162,29 @@ func (s *store) check(tx *bolt.Tx) error {
 			return nil
 		})
 	})
+}
+
+// spacePrefixes begin the keys that continue with the id of a space, or its first spaceDigits: the journal's records in both
+// disk formats, and a beacon's own.
+var spacePrefixes = []string{"op/", "op2/", intactPrefix, votesPrefix}
+
+const spaceDigits = 8
+
+// checkSpace refuses a store that has records only of other spaces. The node would ignore them, and serve an empty space.
+func checkSpace(tx *bolt.Tx, space string) error {
+	b := tx.Bucket([]byte(recordBucket))
+	if b == nil || len(space) < spaceDigits {
+		return nil
+	}
+	has := func(prefix string) bool {
+		key, _ := b.Cursor().Seek([]byte(keyPrefix + prefix))
+		return bytes.HasPrefix(key, []byte(keyPrefix+prefix))
+	}
+	hasOwn := func(prefix string) bool { return has(prefix + space[:spaceDigits]) }
+	if slices.ContainsFunc(spacePrefixes, has) && !slices.ContainsFunc(spacePrefixes, hasOwn) {
+		return errors.New("it is the store of another space")
+	}
+	return nil
 }
 
 func (s *store) countBoot() error {

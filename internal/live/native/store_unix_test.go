@@ -15,7 +15,7 @@ import (
 func TestStoreWithoutRoomIsNotDamaged(t *testing.T) {
 	const pathVariable = "LGOS_TEST_LIMITED_STORE"
 	if os.Getenv(pathVariable) != "" {
-		_, err := openStore(os.Getenv(pathVariable))
+		_, err := openStore(os.Getenv(pathVariable), storeOptions{})
 		fmt.Println(err)
 		os.Exit(3) // without the testing package's own files, for which there is no room either
 	}
@@ -30,7 +30,7 @@ func TestStoreWithoutRoomIsNotDamaged(t *testing.T) {
 		if !strings.Contains(string(out), path+" has no space") || strings.Contains(string(out), "damaged") {
 			t.Errorf("with room for %d pages: %s", pages, out)
 		}
-		s, err := openStore(path)
+		s, err := openStore(path, storeOptions{})
 		if err != nil {
 			t.Errorf("after a start with room for %d pages: %v", pages, err)
 			continue

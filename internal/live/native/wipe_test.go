@@ -19,7 +19,7 @@ import (
 func TestRemovedTextLeavesTheFile(t *testing.T) {
 	t.Parallel()
 	path := storeIn(t)
-	s, err := openStore(path)
+	s, err := openStore(path, storeOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +58,7 @@ func TestRemovedTextLeavesTheFile(t *testing.T) {
 	file, _ := s.file.Stat()
 	s.file.WriteAt(bytes.Repeat([]byte("secret11"), 1<<13), file.Size()) // as a commit does before it counts
 	s.close()                                                            // which writes nothing, like a crash
-	if s, err = openStore(path); err != nil {
+	if s, err = openStore(path, storeOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	defer s.close()

@@ -20,6 +20,11 @@ type Refusal struct{ Why string }
 
 func (r *Refusal) Error() string { return r.Why }
 
+// Unavailable is the reason why the server cannot serve a request for now, in words for the client's user.
+type Unavailable struct{ Why string }
+
+func (u *Unavailable) Error() string { return u.Why }
+
 // Pending is returned, as an error, for a request that has no admission yet. The client gets its content.
 type Pending struct{ setup.Pending }
 
@@ -91,6 +96,8 @@ func (s *Server) serveJSON(w http.ResponseWriter, r *http.Request, limit int64, 
 		refuse(w, http.StatusBadRequest, err.Error())
 	case is[*Refusal](err):
 		refuse(w, http.StatusForbidden, err.Error())
+	case is[*Unavailable](err):
+		refuse(w, http.StatusServiceUnavailable, err.Error())
 	case errors.Is(err, errBusy):
 		refuse(w, http.StatusTooManyRequests, err.Error())
 	default:

@@ -18,6 +18,8 @@ import (
 type Space interface {
 	// Holds returns nil if the server runs the space with an id. A *Refusal goes to the client as it is.
 	Holds(id op.SpaceID) error
+	// Loss returns what the server lacks of the space with an id.
+	Loss(id op.SpaceID) setup.Loss
 	Role(op.Key) op.Role
 	// Operations returns how many the server has.
 	Operations() int
@@ -40,8 +42,15 @@ func (s *Server) checkMember(m *setup.Member) (*hosted, op.Role, error) {
 	if err != nil {
 		return nil, op.None, err
 	}
-	return h, h.Space.Role(op.Key(m.Identity)), nil
+	role := h.Space.Role(op.Key(m.Identity))
+	if role == op.None && h.Space.Loss(op.SpaceID(m.Space)) != "" { // the grant may be among what is lost
+		return nil, op.None, ErrLost
+	}
+	return h, role, nil
 }
+
+// ErrLost is the error for a space that the server expects to get back.
+var ErrLost = &Unavailable{"the server has lost this space, and gets it back when a member who has a copy opens it"}
 
 const memberFields = "space, identity, address_key and signature"
 

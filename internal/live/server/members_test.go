@@ -29,6 +29,7 @@ var spaceID = make([]byte, 32)
 
 type fakeSpace struct{}
 
+func (fakeSpace) Loss(op.SpaceID) setup.Loss                       { return "" }
 func (fakeSpace) Holds(op.SpaceID) error                           { return nil }
 func (fakeSpace) Operations() int                                  { return 7 }
 func (fakeSpace) Changes(op.Key) int                               { return 3 }

@@ -42,6 +42,9 @@ type Config struct {
 	Found   func(*setup.FoundRequest) (setup.Pending, error)
 	Founded func(*setup.FoundedRequest) (setup.Founded, error)
 
+	// Return takes a founded space back. It may be nil.
+	Return func(*setup.ReturnRequest) error
+
 	Limits Limits // the zero value means DefaultLimits
 }
 
@@ -97,6 +100,9 @@ func New(c Config) *Server {
 	}
 	if c.Founded != nil {
 		s.handleJSON(setup.FoundedPath, maxListBytes, s.founded)
+	}
+	if c.Return != nil {
+		s.handleJSON(setup.ReturnPath, maxJoinBytes, s.takeBack)
 	}
 	if c.Charter != nil {
 		s.handleJSON(setup.ReleasesPath, maxJoinBytes, s.releases)

@@ -97,6 +97,16 @@ func (s *Server) founded(c *call) (any, error) {
 	return reply, err
 }
 
+// takeBack serves POST /return. It needs no member's proof, since a server that has lost a space knows no roles in it.
+func (s *Server) takeBack(c *call) (any, error) {
+	var r setup.ReturnRequest
+	err := c.decode(&r, "genesis and escrow")
+	if err != nil {
+		return nil, err
+	}
+	return struct{}{}, s.config.Return(&r)
+}
+
 // activity serves POST /activity. One space's refusal leaves the answers for the others.
 func (s *Server) activity(c *call) (any, error) {
 	var r setup.ActivityRequest
@@ -111,12 +121,14 @@ func (s *Server) activity(c *call) (any, error) {
 	for i, m := range r.Members {
 		var a setup.SpaceActivity
 		h, role, err := s.checkMember(&m)
-		switch {
-		case is[malformed](err):
+		if is[malformed](err) {
 			return nil, malformed{fmt.Errorf("members[%d].%w", i, err)}
+		}
+		a.Loss = s.spaceWith(m.Space).Space.Loss(op.SpaceID(m.Space))
+		switch {
 		case is[*Refusal](err):
 			a.Refused = err.Error()
-		case err != nil:
+		case err != nil || a.Loss != "":
 			a.Unavailable = true
 		case role == op.None:
 			a.Refused = errNoRole.Why

@@ -7,6 +7,7 @@ const (
 	FoundPath    = "/found"    // a member founds a space
 	ActivityPath = "/activity" // a member asks what is new in its spaces
 	FoundedPath  = "/founded"  // a further server fetches its keys of the founded spaces
+	ReturnPath   = "/return"   // a member or a further server gives the first server its keys of a founded space back
 )
 
 // Kind says what a member has founded a space for. A server's first space has none.
@@ -42,11 +43,28 @@ type Activity struct {
 	Spaces []SpaceActivity `json:"spaces"` // one for each proof
 }
 
-// SpaceActivity has exactly one of its fields set.
+// SpaceActivity has exactly one of its first three fields set.
 type SpaceActivity struct {
 	*Counts
 	Refused     string `json:"refused,omitempty"`     // why, in words for the user
 	Unavailable bool   `json:"unavailable,omitempty"` // the server cannot say now
+
+	Loss Loss `json:"loss,omitempty"` // which explains one of the last two
+}
+
+// Loss says what a server lacks of a space. It is empty if the server knows of no loss.
+type Loss string
+
+// A ReturnRequest turns the first loss into the second, which ends when a peer with a copy of the space connects.
+const (
+	LostKeys    Loss = "keys"    // the server does not run the space
+	LostContent Loss = "content" // it runs the space, and has nothing but its genesis
+)
+
+// ReturnRequest is the body of a POST to ReturnPath. Both fields are those of an Admission.
+type ReturnRequest struct {
+	Genesis []byte `json:"genesis"`
+	Escrow  []byte `json:"escrow"` // the first server's secret for the space, which only that server can decrypt
 }
 
 // Counts says how much a server has of a space.
@@ -61,9 +79,13 @@ type FoundedRequest struct {
 	Proof  []byte    `json:"proof"`          // derived from the seed of its address key in the first space
 	Have   []string  `json:"have,omitempty"` // the names of its spaces' folders
 	Wait   bool      `json:"wait,omitempty"` // until there is another space
+
+	Unescrowed []string `json:"unescrowed,omitempty"` // those of Have for which it has no escrow, since v0.7 has fetched them
 }
 
 // Founded is its response.
 type Founded struct {
 	Keys []byte `json:"keys,omitempty"` // of some spaces that the beacon lacks, encrypted for it
+
+	Lost []string `json:"lost,omitempty"` // those of Have that the first server wants back
 }

@@ -44,6 +44,7 @@ type Admission struct {
 	From    step.Addr `json:"from,omitempty"`    // the service of the one that sent this, if that is not Service
 	Quota   uint64    `json:"quota,omitempty"`   // of the charter, for people
 	Kind    Kind      `json:"kind,omitempty"`    // of a space that a member has founded
+	Escrow  []byte    `json:"escrow,omitempty"`  // of such a space, from its first server; see ReturnRequest
 
 	Files FileLimits `json:"files,omitzero"` // of the server that sent this
 }

@@ -3,8 +3,8 @@ package release
 import (
 	"context"
 	"crypto/ed25519"
-	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -100,8 +100,8 @@ func TestReleaseFoldersTakeFoundedSpaces(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 			defer cancel()
 			data, backup, restored := filepath.Join(copyFiles(t, r.Name), LiveDir), filepath.Join(t.TempDir(), "backup"), t.TempDir()
-			keys, err := os.ReadFile(filepath.Join(data, "server.json"))
-			check(t, err)
+			var keys, keysAfter map[string]any
+			check(t, readJSON(filepath.Join(data, "server.json"), &keys))
 			server := serve(t, data)
 			addressSeed := make([]byte, ed25519.SeedSize)
 			user := ed25519.NewKeyFromSeed(slices.Repeat([]byte{7}, ed25519.SeedSize))
@@ -109,9 +109,10 @@ func TestReleaseFoldersTakeFoundedSpaces(t *testing.T) {
 			check(t, err)
 			founded, err := native.FoundAnother(ctx, server.URL, first.Space, user, addressSeed, "Notes", setup.Personal)
 			check(t, err)
-			keysAfter, err := os.ReadFile(filepath.Join(data, "server.json"))
-			if err != nil || !slices.Equal(keys, keysAfter) {
-				t.Errorf("the founding has changed the first space's keys (%v)", err)
+			check(t, readJSON(filepath.Join(data, "server.json"), &keysAfter))
+			keys["founded"] = []any{op.SpaceID(founded.Space).String()[:16]} // which older releases ignore
+			if !reflect.DeepEqual(keys, keysAfter) {
+				t.Error("the founding has changed more of the first space's keys than its list of founded spaces")
 			}
 			_, err = live.Backup(data, backup)
 			check(t, err)

@@ -29,6 +29,7 @@ import { Switching } from "./spaces/switching.tsx";
 import { StallBanner } from "./stall.tsx";
 import { explain, notice, problem, type Space, SpaceContext, useAddress, useReply, useRoute, useStatus } from "./state.ts";
 import { DeletionNotice } from "./trash/deletion.tsx";
+import { LostSpace, TroubleBanner, useTrouble } from "./trouble.tsx";
 import { UndoneNotice } from "./undone.tsx";
 import type { Delegate, Names, Role, Views } from "./views.ts";
 import { Empty, IconButton } from "./widgets.tsx";
@@ -78,14 +79,17 @@ function Running({ client, status }: { client: Client; status: Status }) {
   }, [space === undefined]);
   useEffect(() => void resumeAttaching(client), [client]);
   useStorageRelief(client);
+  const trouble = useTrouble(client, status);
   // The same element again is not rendered again, so a change of the status costs little.
   const content = useMemo(() => <Section />, []);
   const ringing = useMemo(() => <Ringing />, []);
   if (!access) return <Starting />;
+  if (!space && (trouble === "lost" || trouble === "gone")) return <LostSpace client={client} loss={trouble} />;
   if (!space) return <Outside client={client} status={status} joining={joining} />;
   return (
     <SpaceContext.Provider value={space}>
-      <StallBanner status={status} />
+      {/* To resume confirming would cure none of these, and would give up what the server has yet to get back. */}
+      {trouble ? <TroubleBanner trouble={trouble} /> : <StallBanner status={status} />}
       <IncompleteBanner partial={access.partial === true} />
       <NameBanner />
       <div class="shell">

@@ -2,6 +2,7 @@
 
 import type { Account } from "./account.ts";
 import { fromBase64 } from "./bytes.ts";
+import { answerLoss, type Loss, type ReportedLoss } from "./loss.ts";
 import type { Notes } from "./notes.ts";
 import type { StoredSpace } from "./profile.ts";
 import { type Member, post } from "./protocol.ts";
@@ -12,10 +13,11 @@ export interface Counts {
   changes: number;
 }
 
-/** A server's answer about a space, and when it came. It has no counts if the server does not admit the user there. */
+/** A server's answer about a space, and when it came. It has no counts if the server does not admit the user there, or lacks the space. */
 export interface Activity {
   at: number;
   counts?: Counts;
+  loss?: Loss;
 }
 
 /** The most that one request may name. */
@@ -33,7 +35,7 @@ export async function askActivity(account: Account, spaces: StoredSpace[]): Prom
     const proofs = await Promise.all(group.map(proofOf));
     for (const url of urlsOf(group[0])) {
       const open = proofs.filter(({ space }) => !answers.has(space));
-      for (let i = 0; i < open.length; i += maxSpaces) await askServer(url, open.slice(i, i + maxSpaces), answers);
+      for (let i = 0; i < open.length; i += maxSpaces) await askServer(url, open.slice(i, i + maxSpaces), group, answers);
     }
   };
   const groups = new Map<string, StoredSpace[]>();
@@ -45,14 +47,17 @@ export async function askActivity(account: Account, spaces: StoredSpace[]): Prom
   return answers;
 }
 
-async function askServer(url: string, members: Member[], answers: Map<string, Activity>): Promise<void> {
-  type Reply = { spaces?: (Partial<Counts> & { refused?: string })[] };
+/** A loss is an answer too, so another server's copy does not hide it. */
+async function askServer(url: string, members: Member[], spaces: StoredSpace[], answers: Map<string, Activity>): Promise<void> {
+  type Reply = { spaces?: (Partial<Counts> & { refused?: string; loss?: ReportedLoss })[] };
   const reply = await post<Reply>(url, "/activity", { members }, AbortSignal.timeout(timeoutMs)).catch(() => undefined); // released servers lack the route
-  members.forEach(({ space }, i) => {
-    const { operations, changes = 0, refused } = reply?.body.spaces?.[i] ?? {};
-    if (typeof operations === "number" && typeof changes === "number") answers.set(space, { at: Date.now(), counts: { operations, changes } });
+  for (const [i, { space }] of members.entries()) {
+    const { operations, changes = 0, refused, loss } = reply?.body.spaces?.[i] ?? {};
+    const stored = spaces.find(({ admission }) => admission.space === space);
+    if (loss && stored) answers.set(space, { at: Date.now(), loss: await answerLoss(stored, loss) });
+    else if (typeof operations === "number" && typeof changes === "number") answers.set(space, { at: Date.now(), counts: { operations, changes } });
     else if (refused) answers.set(space, { at: Date.now() });
-  });
+  }
 }
 
 /**

@@ -24,6 +24,8 @@ export interface Admission {
   quota?: number;
   /** A server's first space has none. */
   kind?: SpaceKind;
+  /** Of a founded space: its first server's secret, which only that server can decrypt. */
+  escrow?: string;
   /** setup.FileLimits. */
   files?: { file: number; per_user: number; kept: number };
 }

@@ -1,8 +1,9 @@
 // A running tab's view of its space's servers: where they are, and the ICE servers that they name now.
 
-import { toHex } from "./bytes.ts";
+import { fromBase64, toHex } from "./bytes.ts";
+import { answerLoss, type Loss, type ReportedLoss } from "./loss.ts";
 import type { Profile, StoredSpace } from "./profile.ts";
-import { type Admission, checkAdmission, type Member, post, Refused, type Server, serversOf, sleep } from "./protocol.ts";
+import { type Admission, checkAdmission, firstService, type Member, post, Refused, type Server, serversOf, sleep } from "./protocol.ts";
 
 /** A third of the time for which a relay's credentials open new connections. */
 const refreshMs = 20 * 60_000;
@@ -18,19 +19,31 @@ export const newestCharter = 3;
 
 const stallTimeoutMs = 5_000;
 
+/** live.spaceState. */
+interface SpaceState {
+  stalled?: boolean;
+  full?: boolean;
+  loss?: ReportedLoss;
+}
+
+async function askState(space: Uint8Array, url: string): Promise<SpaceState> {
+  const response = await fetch(new URL(`/stall?space=${toHex(space)}`, url), { signal: AbortSignal.timeout(stallTimeoutMs) });
+  return (await response.json()) as SpaceState;
+}
+
 /** Reports whether one of some servers says that a space's checkpoints have stalled. */
 export async function reportsStall(space: Uint8Array, urls: string[]): Promise<boolean> {
-  const ask = async (url: string) => {
-    const response = await fetch(new URL(`/stall?space=${toHex(space)}`, url), { signal: AbortSignal.timeout(stallTimeoutMs) });
-    return ((await response.json()) as { stalled?: unknown }).stalled === true;
-  };
-  const answers = await Promise.all(urls.map((url) => ask(url).catch(() => false)));
-  return answers.includes(true);
+  const answers = await Promise.all(urls.map((url) => askState(space, url).catch(() => undefined)));
+  return answers.some((state) => state?.stalled === true);
 }
+
+/** Why the servers do not store a space's writes. `full`: one has no room for them. */
+export type Trouble = Loss | "full";
 
 export class Servers {
   /** The first server's limits on files, as it last stated them. */
   files: Admission["files"];
+  private escrow: Admission["escrow"];
   private current: Server[];
   private readonly iceByService = new Map<number, string[]>();
   private readonly refreshed: Promise<unknown>;
@@ -42,12 +55,18 @@ export class Servers {
   ) {
     this.current = stored.servers;
     this.files = stored.admission.files;
+    this.escrow = stored.admission.escrow;
     this.refreshed = this.refreshAll();
     setInterval(() => void this.refreshAll(), refreshMs);
   }
 
   get all(): readonly Server[] {
     return this.current;
+  }
+
+  /** Whether a member has founded the space. Only such a one can be missing from a server's backup. */
+  get isFounded(): boolean {
+    return this.stored.admission.kind !== undefined;
   }
 
   /** Returns the URL of the server whose signaling service has an address, if any has. */
@@ -75,6 +94,7 @@ export class Servers {
       // Only the first server knows where the others have moved. Their addresses never change.
       const moved = admission.from === undefined ? serversOf(admission, url) : [];
       if (admission.from === undefined) this.files = admission.files;
+      if (admission.from === undefined) this.escrow = admission.escrow ?? this.escrow;
       this.current = this.current.map((server) => moved.find((other) => other.service === server.service) ?? server);
       await this.store();
     } catch (error) {
@@ -88,6 +108,17 @@ export class Servers {
     return answers.every((answer) => answer.status === "rejected") && answers.some(({ reason }) => reason instanceof Refused);
   }
 
+  /** Asks all servers, and gives the space's keys back if the first has lost them. It rejects if none answers. */
+  async findTrouble(): Promise<Trouble | undefined> {
+    const space = fromBase64(this.member.space);
+    const answers = await Promise.all(this.current.map(({ url }) => askState(space, url).catch(() => undefined)));
+    if (answers.every((state) => state === undefined)) throw new Error("No server answers.");
+    const first = answers[this.current.findIndex(({ service }) => service === firstService)];
+    const loss = this.isFounded && first?.loss; // a further server fetches what it lacks from the first
+    if (loss) return answerLoss({ ...this.stored, servers: this.current, admission: { ...this.stored.admission, escrow: this.escrow } }, loss);
+    return answers.some((state) => state?.full) ? "full" : undefined;
+  }
+
   private refreshAll(): Promise<unknown> {
     return Promise.all(this.current.map(({ service }) => this.refresh(service)));
   }
@@ -95,11 +126,12 @@ export class Servers {
   private async store(): Promise<void> {
     const { admission, servers } = this.stored;
     const ice_servers = this.iceServers();
-    const { files } = this;
-    if (JSON.stringify([ice_servers, this.current, files]) === JSON.stringify([admission.ice_servers ?? [], servers, admission.files])) return;
+    const { files, escrow } = this;
+    const before = [admission.ice_servers ?? [], servers, admission.files, admission.escrow];
+    if (JSON.stringify([ice_servers, this.current, files, escrow]) === JSON.stringify(before)) return;
     await this.profile.updateSpace(
       admission.space,
-      (stored) => stored && { ...stored, servers: this.current, admission: { ...stored.admission, ice_servers, files } },
+      (stored) => stored && { ...stored, servers: this.current, admission: { ...stored.admission, ice_servers, files, escrow } },
     );
   }
 }

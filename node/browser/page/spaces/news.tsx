@@ -14,7 +14,9 @@ function Changes({ space }: { space: KnownSpace }) {
   if (activity.counts && !notes.at) return null;
   const changes = changesIn(space);
   let words = <>Nothing new</>;
-  if (!activity.counts) words = <>Its server no longer admits you</>;
+  if (activity.loss === "gone") words = <>Its server no longer has it</>;
+  else if (activity.loss) words = <strong class="accent">Its server has lost it{space.stored && ": open it to send your copy"}</strong>;
+  else if (!activity.counts) words = <>Its server no longer admits you</>;
   else if (changes > 0) words = <strong class="accent">{count(changes, "new change")}</strong>;
   return (
     <small>

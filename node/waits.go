@@ -124,11 +124,18 @@ func (n *Node) receiptWaits(log *journal.Log, id op.ID, peer step.Addr) []wait.W
 	return nil
 }
 
-// finalWaits returns a wait for each voter, if a request awaits a checkpoint.
+// finalWaits returns a wait for each voter, if a request awaits a checkpoint, or else that for a key.
 func (n *Node) finalWaits(log *journal.Log, request uint64) (waits []wait.Wait) {
 	s := n.checkpointed(log)
-	if s == nil || !slices.ContainsFunc(s.awaited, func(w awaitedWrite) bool { return w.request == request }) {
+	if s == nil {
 		return nil
+	}
+	i := slices.IndexFunc(s.awaited, func(w awaitedWrite) bool { return w.request == request })
+	switch {
+	case i < 0:
+		return nil
+	case s.finalizing(s.awaited[i].entry) != nil:
+		return []wait.Wait{{Reason: wait.DecidingKey}}
 	}
 	for _, m := range s.index.Now().Latest.Voters.Members {
 		waits = append(waits, wait.Wait{Reason: wait.Checkpoint, Peer: m.Addr})

@@ -59,6 +59,7 @@ const (
 	BeaconRecovering
 	Page
 	Checkpoint
+	DecidingKey
 
 	// Content.
 	DownloadQueue
@@ -152,6 +153,7 @@ func table() [reasons]entry {
 		BeaconRecovering: {"beacon-recovering", step.AwaitsRule, "replica/beacon.go", "may have lost data, and answers nothing until it has caught up with the other beacons"},
 		Page:             {"page", step.AwaitsPeer, "replica/remote_cache.go", "waits for a page of the space from {peer}"},
 		Checkpoint:       {"checkpoint", step.AwaitsPeer, "final_replies.go", "waits for a checkpoint, for which {peer} votes"},
+		DecidingKey:      {"deciding-key", step.AwaitsRule, "final_replies.go", "has a checkpoint for the write, but lacks a key to what may decide its effect"},
 
 		DownloadQueue:     {"download-queue", step.AwaitsRule, "internal/content/replication.go", "lets the download wait for others"},
 		NoHolder:          {"no-holder", step.AwaitsRule, "internal/content/seek.go", "knows no holder of the content, and seeks one"},

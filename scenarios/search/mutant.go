@@ -157,6 +157,7 @@ func (m *Mutant) check() (field, why string) {
 		return "says", "a harmless edit has no failure"
 	case strings.TrimSpace(m.About) == "":
 		return "about", "what does it break?"
+	case m.predictsNothing():
 	case !known && !m.ownScenario():
 		return "scenario", fmt.Sprintf("%q is neither a scenario nor a .yaml within the module", m.Scenario)
 	case m.OpensTo != "" && !slices.ContainsFunc(s.Groups, func(g scenarios.Group) bool { return g.Liar != nil && g.Liar.Kind() == m.OpensTo }):
@@ -183,6 +184,11 @@ func (m *Mutant) check() (field, why string) {
 		}
 	}
 	return "", ""
+}
+
+// predictsNothing reports whether the mutant is only a bug, for generated runs to find.
+func (m *Mutant) predictsNothing() bool {
+	return m.Scenario == "" && m.CaughtBy == "" && m.Property == "" && len(m.Silent) == 0
 }
 
 // ownScenario reports whether the scenario is a file.

@@ -50,6 +50,9 @@ func Mutants(dir string, opts Options) (Report, error) {
 	if list, err = selectMutants(list, opts); err != nil {
 		return Report{}, err
 	}
+	if i := slices.IndexFunc(list, func(m Mutant) bool { return m.predictsNothing() }); i >= 0 {
+		return Report{}, fmt.Errorf("%s: %s has no scenario and no caught_by: add them, or give --generated", dir, list[i].Name)
+	}
 	list, leftOut := withoutRuledOut(list)
 	waivers, err := conformance.Waivers()
 	if err != nil {

@@ -48,6 +48,14 @@ func (s *Space) describeBlock(e op.Element) Description {
 	return d
 }
 
+// typeOfRestoredBlock returns the type of a deleted vertex whose block its document shows again, as after an undo, or else "".
+func (s *Space) typeOfRestoredBlock(e op.Element) string {
+	if d := s.Describe(e); d.State == "live" {
+		return d.Type
+	}
+	return ""
+}
+
 // forDocuments returns the space through which all applications read documents for their links, so that the node keeps each
 // document once for them. Readers with memos and readers without do not share a State: whoever follows the log first learns what
 // has changed, and a reader without memos would leave those of the others stale.

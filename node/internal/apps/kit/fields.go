@@ -133,7 +133,11 @@ func (fields Fields) CheckElements(s *Space, a Args) error {
 		if !isElement || isElsewhere {
 			continue
 		}
-		if got, want := s.TypeOf(e), fields[name].types; got == "" {
+		got, want := s.TypeOf(e), fields[name].types
+		if got == "" && len(want) == 0 {
+			got = s.typeOfRestoredBlock(e)
+		}
+		if got == "" {
 			return step.DenyNotFound.Errorf("%s does not exist, or was deleted", name)
 		} else if len(want) > 0 && !slices.Contains(want, got) {
 			return step.DenyNotFound.Errorf("%s must be a %s, but is a %s", name, strings.Join(want, " or "), got)

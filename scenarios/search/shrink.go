@@ -385,4 +385,3 @@ func keyOf(p *scenarios.PlanFile) [32]byte {
 	}
 	return sha256.Sum256(b)
 }
-

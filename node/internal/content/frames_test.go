@@ -17,10 +17,10 @@ type busyHost struct {
 	sent []frameKind
 }
 
-func (h *busyHost) IsJammed() bool              { return false }
-func (h *busyHost) Now() time.Duration          { return time.Second }
+func (h *busyHost) IsJammed() bool                      { return false }
+func (h *busyHost) Now() time.Duration                  { return time.Second }
 func (h *busyHost) After(string, time.Duration, func()) {}
-func (h *busyHost) Schema() uint64              { return Schema }
+func (h *busyHost) Schema() uint64                      { return Schema }
 
 func (h *busyHost) SendDirect(_ step.Addr, _ *journal.Log, _ string, _ step.Channel, body []byte) bool {
 	if len(body) >= ChunkSize {

@@ -1,7 +1,7 @@
 about: A new checkpoint does not answer the writes that wait for it.
 file: node/checkpoints.go
-find: "\t\tn.answerFinal(s)\n\t} else"
-replace: "\t} else"
+find: "\t\tn.answerFinal(s)\n\tcase len"
+replace: "\tcase len"
 scenario: split-votes
 nodes: 10
 caught_by: finality

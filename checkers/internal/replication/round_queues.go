@@ -19,7 +19,7 @@ type beaconOp struct {
 }
 
 func (a *Availability) trackStored(e *sim.Event) {
-	if e.Kind != sim.OnNote || len(a.History.Truth.Cuts) == 0 || !a.History.Truth.Host(e.Host).Beacon {
+	if e.Kind != sim.OnNote || !a.History.Truth.Host(e.Host).Beacon {
 		return
 	}
 	if n := e.Effect.(*step.Note); n.Kind == step.NoteApplied {

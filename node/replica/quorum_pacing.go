@@ -102,12 +102,16 @@ func (r *round) hasSetback(patience, now time.Duration) bool {
 	})
 }
 
-// patience returns the least silence after which a write goes to other beacons. At a leaf, each change costs another copy.
-func (q *Quorums) patience() time.Duration {
-	if q.host.isLeaf() {
+// patience returns the least silence after which a write goes to other beacons. At a leaf, each change costs another copy. A few
+// writes on a link that is not slow can afford that, and must be durable within a round even if one of the chosen beacons has crashed.
+func (q *Quorums) patience(s *space, now time.Duration) time.Duration {
+	switch {
+	case !q.host.isLeaf():
+		return timing.Retry
+	case s.hasBacklog(), q.host.Uplink.HasBeenSlow(now):
 		return timing.LongestWait / 2
 	}
-	return timing.Retry
+	return timing.QuorumRound / 2
 }
 
 // follows reports whether a write round has later operations than another of its space. A beacon cannot agree to it before it has those.
@@ -189,7 +193,7 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 				return true
 			}
 			l := q.host.Links.Reach(b, out)
-			return !s.takesWrites(l) || l.Upload().IsSilent(q.patience(), now)
+			return !s.takesWrites(l) || l.Upload().IsSilent(q.patience(s, now), now)
 		})
 		if len(responsive) < p.Acks {
 			return nil
@@ -205,7 +209,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseQuorum(r.space, now, out)
 	lead := q.leadOf(r.space, chosen)
 	isBehind := q.host.isSlow() && slices.ContainsFunc(q.rounds, r.follows)
-	asksAll := r.hasSetback(q.patience(), now) && !isBehind
+	asksAll := r.hasSetback(q.patience(r.space, now), now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {
 		if b == q.host.Self {
@@ -227,7 +231,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			continue
 		}
 		switch isDue := v.isDue(l, now); {
-		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(q.patience(), now):
+		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(q.patience(r.space, now), now):
 			q.probe(r.space, l, now, out)
 		case !isDue:
 		case v.answered && v.conn == l.Conn && isBehind && q.wouldRefuseAgain(r, v):

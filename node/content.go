@@ -52,7 +52,20 @@ func (h contentHost) FormerBeacons(log *journal.Log) []step.Addr {
 	return h.n.quorums.FormerBeacons(log.ID)
 }
 
-func (h contentHost) Acquaintances(log *journal.Log) []step.Addr { return h.n.overlay.Holders(log.ID) }
+// Acquaintances returns the passive view. A node that lacks neighbours also has the leaves that are connected to it, which no view lists.
+func (h contentHost) Acquaintances(log *journal.Log) []step.Addr {
+	o := h.n.overlay
+	peers := slices.Clip(o.Holders(log.ID))
+	if o.IsLeaf() || len(o.Neighbours(log.ID)) >= h.n.cfg.Receipts {
+		return peers
+	}
+	for _, l := range o.Links() {
+		if l.Open(log.ID) && !l.First(log.ID) && !slices.Contains(peers, l.Peer) {
+			peers = append(peers, l.Peer)
+		}
+	}
+	return peers
+}
 
 func (h contentHost) IsJammed() bool { return h.n.overlay.IsJammed() }
 

@@ -20,11 +20,18 @@ type BlockReader func(s *Scene, e ID) ShownBlock
 
 // summarizesFromDocument reports whether the summary of an element is that of a ShownBlock.
 func (s *Scene) summarizesFromDocument(e ID) bool {
-	if s.blocks == nil {
-		return false
+	return s.blocks != nil && isBlockType(s.TypeEver(e))
+}
+
+func isBlockType(vertexType string) bool { return vertexType == "Block" || vertexType == "Section" }
+
+// mayBeNamed reports whether a request may name an element where it needs one of some types, or of any if none is given. The latter
+// includes a block that its document shows again after an undo, although its vertex stays deleted.
+func (s *Scene) mayBeNamed(e ID, types []string) bool {
+	if s.Is(e, types...) {
+		return true
 	}
-	vertexType := s.TypeEver(e)
-	return vertexType == "Block" || vertexType == "Section"
+	return len(types) == 0 && s.summarizesFromDocument(e) && s.blocks(s, e).State == "live"
 }
 
 // mayShowBlocks spares most views a walk. A block that both the right view and the reply show as gone goes uncounted.

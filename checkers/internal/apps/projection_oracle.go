@@ -215,7 +215,7 @@ func (w *WriteSpec) denial(s *Scene, f Values) string {
 		return why
 	}
 	for _, field := range slices.Sorted(maps.Keys(w.Names)) {
-		if f.Has(field) && !w.namesOtherSpace(s.Graph.Set.Space.ID, f, field) && !s.Is(f.Element(field), w.Names[field]...) {
+		if f.Has(field) && !w.namesOtherSpace(s.Graph.Set.Space.ID, f, field) && !s.mayBeNamed(f.Element(field), w.Names[field]) {
 			return fmt.Sprintf("its %s is no live vertex of a suitable type", field)
 		}
 	}

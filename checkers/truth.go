@@ -32,6 +32,10 @@ func LowerLimits(l *Limits, values map[string]int) *Limits { return truth.LowerL
 // and t.Views.Passive.
 func SetLimits(t *Truth, l *Limits) { truth.SetLimits(t, l) }
 
+// AddLeafSearch extends the deadlines of a run in which all of a leaf's bridges may be Byzantine. It needs the hosts, their contacts
+// and the placements.
+func AddLeafSearch(t *Truth) { t.Views.LeafSearch = truth.Index{Truth: t}.LeafSearch() }
+
 // Gap names something that a released build lacks or gets wrong. See Release.Has.
 type Gap = truth.Gap
 

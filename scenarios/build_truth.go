@@ -50,6 +50,7 @@ func (b *builder) groundTruth(net *netsim.Network, seats []sim.Seat) *checkers.T
 	b.addTopologyTruth(t)
 	b.addSignalingTruth(t)
 	b.layout.addPlacementTruth(t)
+	checkers.AddLeafSearch(t)
 	return t
 }
 

@@ -17,9 +17,6 @@ import (
 // turn. This file verifies only the result: the leaf gets what a contact has, whichever way it comes. It promises nothing about other
 // peers, since a leaf need not know them.
 
-// bridgeTurn is the promised time after which a leaf tries a further peer.
-const bridgeTurn = time.Minute
-
 // leafWaits has the operations that a leaf could have fetched at every scan since some time, by space and contact.
 type leafWaits map[spaceContact]leafWait
 
@@ -97,13 +94,13 @@ func (d *Checker) checkLeaf(key hostSpace, missing []*trackedOp, at time.Duratio
 }
 
 // leafLimit returns how long a leaf may take to fetch from one of its contacts. The others may come first, and as many further
-// peers, if the space has that many. A turn begins at one of the four ticks of a cycle.
+// peers, if the space has that many.
 func (d *Checker) leafLimit(space decode.Key, contacts []sim.HostID) time.Duration {
 	t := d.History.Truth
 	replicas := t.HostsOf(space)
 	stale := container.CountFunc(contacts, func(h sim.HostID) bool { return !slices.Contains(replicas, h) })
 	turns := min(2*max(len(contacts), t.Node.Dials), len(replicas)-1+stale)
-	return time.Duration(turns)*(bridgeTurn+t.Views.Cycle/4) + t.Settle()
+	return time.Duration(turns)*t.BridgeTurn() + t.Settle()
 }
 
 // cannotBridge returns why the promise has not covered a leaf's contact since the last scan, or "".

@@ -220,6 +220,7 @@ type ViewFigures struct {
 	Cycle           time.Duration // between two shuffles; links are maintained four times a cycle
 	Answer          time.Duration // a quiet neighbour must answer a probe within this time
 	LeafStay        time.Duration // the longest time for which a slow link keeps a host out of the mesh at once
+	LeafSearch      time.Duration // for how long Byzantine contacts may be all the bridges on an operation's way; 0 in most runs
 	Walks           int           // random walks of one neighbour that are forwarded in a cycle
 	Degree, Side    int           // a tab's connection limit, and the part of it that no active view may use
 }
@@ -247,12 +248,13 @@ func ConnectTime(t *Truth) time.Duration { return t.Net.Setup + 4*(t.Net.Latency
 //     periods, or one more if that comparison is lost too. The comparison, the request and the response take one
 //     latency each.
 //   - These Diameter+3 crossings suffer MaxResends retransmissions, of one RTO each.
+//   - A leaf's bridges are all Byzantine, until an honest contact has its turn.
 func (t *Truth) Spread() time.Duration {
 	n, f := &t.Node, &t.Net
 	cross := f.Latency + n.StepCPU
 	way := time.Duration(n.Diameter) * (cross + n.BatchFlush + t.Broadcast.Batch + t.Broadcast.Timeout)
 	notice := time.Duration(max(n.GossipTurns, 1)+1)*n.GossipPeriod + 3*cross
-	return way + notice + time.Duration(MaxResends(f, n.Diameter+3))*f.RTO
+	return way + notice + time.Duration(MaxResends(f, n.Diameter+3))*f.RTO + t.Views.LeafSearch
 }
 
 // MaxResends bounds the losses in a sequence of n crossings: it returns the least r for which more than r losses have a

@@ -46,14 +46,14 @@ func (c *Checker) checkEqualSets(s *model.Snapshot, end sim.End) {
 // overdueOps returns the operations that a set is missing and that were due by the end. An operation that a node signed
 // for a task just before the end is not due yet, nor is a Byzantine one that was first admitted that late.
 func (c *Checker) overdueOps(all container.Bitset, set *model.OpSet, end time.Duration) []*model.Operation {
-	overdue := []*model.Operation{}
+	overdue, onRelays := []*model.Operation{}, c.History.RelayTime(set.Space.ID)
 	for _, i := range all.Members() {
 		o := set.Space.Ops[i]
 		since := o.AdmittedAt
 		if o.Honest {
 			since = o.At + c.History.Truth.Node.DiskStrict
 		}
-		if !set.Members.Has(i) && c.History.Truth.Due(since, 0) <= end {
+		if !set.Members.Has(i) && c.History.Truth.Due(since, 0)+onRelays <= end {
 			overdue = append(overdue, o)
 		}
 	}

@@ -111,7 +111,8 @@ func (d *Checker) checkTimely(e *sim.Event, t *trackedOp, saved time.Duration) {
 
 // deadline returns the time by which an operation that was saved at the given time must have reached a host.
 func (d *Checker) deadline(t *trackedOp, saved time.Duration, h sim.HostID) time.Duration {
-	return d.History.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host])) + d.linkTime(t.op.Host, h, saved)
+	onLinks := d.linkTime(t.op.Host, h, saved) + d.History.RelayTime(decode.ToKey(t.op.Header.Space))
+	return d.History.Truth.Due(saved, max(d.bootedAt[h], d.bootedAt[t.op.Host])) + onLinks
 }
 
 // checkMissing checks that no replica lacks an operation that was due by the end. It returns the number of missing

@@ -140,7 +140,8 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 
 // finalDeadline returns when an operation must be durable whatever faults came before.
 func (d *Checker) finalDeadline(p *trackedOp) time.Duration {
-	return d.History.Truth.Due(p.saved, d.bootedAt[p.op.Host]) + d.History.Truth.Promise(truth.DurabilityTries)
+	onRelays := d.History.RelayTime(decode.ToKey(p.op.Header.Space))
+	return d.History.Truth.Due(p.saved, d.bootedAt[p.op.Host]) + d.History.Truth.Promise(truth.DurabilityTries) + onRelays
 }
 
 // whyNotOwed says why the durability of a saved operation is not covered or not due at the end, or returns "".

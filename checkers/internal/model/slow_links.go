@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -154,6 +155,31 @@ func RateUnderLoss(t *truth.Truth, h sim.HostID) (total float64) {
 		if total > truth.SlowRate {
 			return 0
 		}
+	}
+	return total
+}
+
+// RelayTime returns for how long a space's operations so far keep the slow uplinks busy through which a fixed topology leads them. No
+// other path can take that load, whoever has written or awaits an operation. It is 0 if nodes find their own peers.
+func (b *History) RelayTime(space decode.Key) (total time.Duration) {
+	const copies = 2 // as for any backlog on a slow link
+	t := b.Truth.Truth
+	if t.Links == nil {
+		return 0
+	}
+	for i := range t.Hosts {
+		h := sim.HostID(i + 1)
+		if !HasSlowLink(t, h) || len(t.Links(space, h)) < 2 {
+			continue
+		}
+		bytes := 0
+		for _, o := range b.Ops {
+			if decode.ToKey(o.Header.Space) == space {
+				bytes += len(o.Bytes)
+			}
+		}
+		up, _ := TimesOnLink(t, h, copies*bytes*(len(t.Links(space, h))-1))
+		total += up
 	}
 	return total
 }

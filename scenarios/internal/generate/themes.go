@@ -440,6 +440,9 @@ func (x *focusedDraft) catchUp() {
 		if onlyPeers && s.Nodes > 2 && !x.OneIn("own peers", 3) {
 			s.Topology = needs.Pick(x, "topology", "line", "line", "ring", "star")
 			s.Node.Receipts, s.Node.Gone = 1, 0
+			if x.Version >= 7 && x.Has(slowLinks) { // all that the others write may have to cross a phone's uplink
+				s.Tail = tailLength
+			}
 		}
 	})
 }

@@ -173,8 +173,8 @@ func (b *History) RelayTime(space decode.Key) (total time.Duration) {
 			continue
 		}
 		bytes := 0
-		for _, o := range b.Ops {
-			if decode.ToKey(o.Header.Space) == space {
+		for _, id := range decode.SortedKeys(b.Ops) {
+			if o := b.Ops[id]; decode.ToKey(o.Header.Space) == space {
 				bytes += len(o.Bytes)
 			}
 		}

@@ -19,7 +19,7 @@ func (e *ending) defectOfDurability(r *model.Request) *truth.KnownGap {
 
 // defectOfRetention returns the known defect by which one of some hosts has dropped or withheld content in the trash, or nil.
 func (e *ending) defectOfRetention(u *upload, hosts ...sim.HostID) *truth.KnownGap {
-	return cmp.Or(e.History.Truth.GapAmong(hosts, e.end.View, truth.DropsTrashedFiles), e.defectOfEviction(u, hosts...))
+	return cmp.Or(e.defectOfEviction(u, hosts...), e.History.Truth.GapAmong(hosts, e.end.View, truth.DropsTrashedFiles))
 }
 
 // defectOfEviction returns the known defect by which one of some hosts has dropped content that the trash offers, for room or by its

@@ -14,13 +14,14 @@ func TestRestoredFileIsServedAgain(t *testing.T) {
 }
 
 // TestRetentionCountsAcrossRestarts restarts the author in an idle space twice within its retention of a minute.
+// The write at 90 s empties the trash. A retention that began again at the last restart would end after 120 s.
 func TestRetentionCountsAcrossRestarts(t *testing.T) {
 	passStory(t, mutantScenario(t, "retention-ends")+`  - {at: 40s, by: ann, do: crash}
   - {by: ann, do: restart}
   - {at: 60s, by: ann, do: crash}
   - {by: ann, do: restart}
   - {at: 72s, by: ann, do: view_storage, as: before}
-  - {at: 90s, by: ann, do: view_storage, as: after}
+  - {at: 115s, by: ann, do: view_storage, as: after}
 assert:
   - {step: before, field: content.released, equals: 5}
   - {step: after, field: content.released, equals: 0}

@@ -30,8 +30,12 @@ func TestNodesReachEveryLoweredLimitAndPass(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	allowance, err := Load("testdata/trash/file-counts-against-the-allowance.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
 	reached, lowered := limitRecorder{}, map[string]int{}
-	for _, s := range []Scenario{low, builtin("forgotten-tasks")} {
+	for _, s := range []Scenario{low, allowance, builtin("forgotten-tasks")} {
 		maps.Copy(lowered, spec.LoweredLimits(s.Node))
 		o, err := Run(s, Settings{Seed: 2, Device: "cpu", Observe: reached})
 		if err != nil {

@@ -42,7 +42,7 @@ func (f *Facts) lacksVertex(r *model.Request, e ID, types []string) string {
 		return why
 	}
 	mayBeUnreadable := deletion.Sealed != nil && deletion.Signer != r.Identity // as in a private room
-	mayBeShownAgain := x != nil && len(types) == 0 && isBlockType(x.Type) // only the host's document tells, which CheckWrite reads
+	mayBeShownAgain := x != nil && len(types) == 0 && isBlockType(x.Type)      // only the host's document tells, which CheckWrite reads
 	if mayBeUnreadable || mayBeShownAgain || f.History.HasEffect(deletion, r.Host, r.At) != model.Yes {
 		f.CitedOp = decode.Key{}
 		return ""

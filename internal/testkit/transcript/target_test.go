@@ -22,6 +22,7 @@ var leftAlone = map[string]string{
 	"results":                      "its files are the formats of records, which no node changes, and which users rely on",
 	"scenarios/realism":            "its tables compare the network model with pion and Chromium, without a node",
 	"internal/measure/browsergpu":  "its page is built from TypeScript",
+	"scenarios/internal/owners":    "its shortfalls are bounds, which a change of the node must not lower unseen",
 	"internal/live/jobs":           "its file lists the compute kernels",
 	"internal/jobs/agents/meaning": "it trains a classifier",
 }

@@ -6,7 +6,7 @@ import (
 )
 
 func TestSomeRunsWait(t *testing.T) {
-	const runs = 2000
+	const runs = 6000 // with fewer, chance alone can put the days above 1 %
 	var gaps, tails, days, windows int
 	for n := range runs {
 		s := scenario(n)
@@ -29,6 +29,6 @@ func TestSomeRunsWait(t *testing.T) {
 		t.Errorf("%d runs have gaps and %d tails, want 5 %% of %d each; %d rollback windows end in a gap, want some", gaps, tails, runs, windows)
 	}
 	if days < runs/1000 || days > runs/100 {
-		t.Errorf("%d of %d runs last a day, want about one in 200", days, runs)
+		t.Errorf("%d of %d runs last a day, want about one in 130", days, runs)
 	}
 }

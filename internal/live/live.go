@@ -1,7 +1,5 @@
 //go:build !wasm
 
-// Package live runs the servers of real spaces, each from a data folder: the page, the signaling services, the beacons and a
-// relay. Its subpackages are the parts.
 package live
 
 import (

@@ -1,6 +1,3 @@
-// Package explain says what is known about a failed run: the violation, the steps from the faults and the client request to it, what
-// the hosts state about a delay, the first time at which two honest states differed, when the failure became likely, and what one
-// fault contributes. It reruns the plan several times and checks nothing itself: it starts from the fields of a checker's violation.
 package explain
 
 import (

@@ -1,5 +1,3 @@
-// Package search looks for failures that single runs do not show. It sweeps generated scenarios, shrinks failing runs,
-// and tests the checkers with mutants: known bugs, each of which a predicted checker must catch.
 package search
 
 import (

@@ -1,6 +1,3 @@
-// Package view serves a browser view of a run: the cause of its failure, its messages and operations, the network at any
-// time, and any host after any of its steps. It executes the run, and keeps an index of events and a tape of each host's
-// inputs. To show a host at a step, it replays that host alone. It checks nothing and does not affect the run.
 package view
 
 import (

@@ -1,6 +1,3 @@
-// Package generate is the generator of random scenarios, from version 2 on. It combines every kind of workload, fault and
-// Byzantine strategy with charters, beacons, signaling, old releases and rollouts. It first chooses which of them occur at
-// all (swarm testing, Groce et al. 2012). Each kind then chooses its own fields and says what it needs; see package needs.
 package generate
 
 import (

@@ -1,6 +1,3 @@
-// Package ci tests one commit within a time budget. It replays the regression plans, runs every scenario, and spends
-// the rest on a search that is directed at the changed code, or else on more seeds, and on a sweep. Each distinct failure is
-// shrunk, explained and reported once, in the formats that CI systems read.
 package ci
 
 import (

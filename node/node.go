@@ -1,7 +1,3 @@
-// Package node is one honest LGOS peer. It wires together the layers in its subfolders, passes each input to the layer
-// that it concerns, and routes client requests to the modules listed in modules.go.
-//
-// A node is a pure state machine: it has no clock, no goroutines, and no randomness other than its boot entropy.
 package node
 
 import (

@@ -1,7 +1,3 @@
-// Package sim is the discrete-event simulator: the event queue, clocks, hosts, disks, connections, clients, the plan,
-// the trace and the ledger. It runs processes on hosts, executes their effects over one virtual clock and network, and
-// reports all events to checkers. It knows nothing of LGOS. Only its watchdog reads the real clock, and only the watchdog,
-// the parallel engine and the checkers' pipeline start goroutines.
 package sim
 
 import (

@@ -1,31 +1,3 @@
-// Package models runs the pretrained models behind the jobs of gpu.ModelJobs on ONNX Runtime. It also builds semantic search
-// and routing on the embeddings, and turns text into speech.
-//
-// # Speech
-//
-// "lgos-sim models translate" reads WAV files in PCM or G.711, of up to an hour and 1 GiB, from 4 to 384 kHz; of channels
-// that cancel each other it takes the loudest. It cuts files at pauses into pieces of at most 30 s, and drops a piece whose
-// translation keeps repeating itself.
-//
-// The tests' clip is russian_sample_data/ru.wav of Mozilla's DeepSpeech (5.7 s). It means "Poor fellow. Guys, it should have
-// been me in his place." This prints each size's translation and speed:
-//
-//	LGOS_DATA=FOLDER go test ./internal/models -run - -bench Translate -v   # the clip is FOLDER/speech/ru.wav
-//
-// # How the outputs are verified
-//
-// The command "go test -v ./internal/models -run 'Python|Transformers'" compares the models with PyTorch and Transformers on
-// 20 texts, whose expected values the scripts in internal/models/testdata wrote.
-//
-//   - Tokens of the four text models, and of MPNet, RoBERTa and multilingual BERT: equal.
-//   - Embeddings of both models: at most 1.8 × 10⁻⁷ apart in a component. The test fails above a tenth of the tolerance.
-//   - 16 tokens from distilgpt2, and 24 from SmolLM2 for 5 chats: equal. The best logit is at most 4.2 × 10⁻⁵ apart.
-//   - whisper-tiny on the Russian clip: language and tokens: equal. The spectrogram is at most 3.8 × 10⁻⁶ apart.
-//   - A named model, against Transformers.js 4.3.2 on 17 of the texts: at most 1.7 × 10⁻⁷ apart.
-//
-// On the other three texts Transformers.js departs from the Python tokenizers, beyond the tolerance: at a final Σ, a literal
-// [SEP] and an overlong text. WordPiece uses Go's Unicode tables, which differ from Hugging Face's on several hundred rare
-// characters.
 package models
 
 import (

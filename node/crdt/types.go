@@ -1,6 +1,3 @@
-// Package crdt implements the value types of properties. Each value is maintained incrementally as operations are
-// admitted in any causal order, are invalidated, or take effect again. The package knows nothing of elements, rights or
-// journals. Package node/crdt/spec specifies each type.
 package crdt
 
 import (

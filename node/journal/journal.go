@@ -1,6 +1,3 @@
-// Package journal is a node's signed hash DAG. It admits operations in causal order, buffers those that arrive early,
-// keeps both branches of an equivocation, persists and recovers operations, and signs the node's own. It must not
-// interpret bodies beyond the validation in package op: other packages decide on rights and effects.
 package journal
 
 import (

@@ -1,9 +1,3 @@
-// Package launcher keeps a host's node up to date, as a service worker does for a web application (VER-2). It wraps a
-// node of any release, which does not know of it. At boot it starts an artefact from the disk without waiting for the
-// network. It then fetches signed manifests and the artefacts that they name, from the static host or from peers, and
-// stages them for the next boot.
-//
-// Like a node, a launcher is a pure state machine.
 package launcher
 
 import (

@@ -1,18 +1,3 @@
-// Package rights decides who may do what in a space. It makes two decisions about an operation. Whether it is admitted
-// is a function of its bytes and its causal past. Whether it takes effect is a function of the set of admitted
-// operations. Neither depends on a clock, the order of arrival or the sender.
-//
-// Admission considers only the rights operations in the causal past (genesis, grants, revokes), resolved over just that
-// set. An admitted operation is void (has no effect) if its chain forked, if an effective revoke of its author is
-// concurrent with it, or if its author held the right only through void grants. Except for forks, this applies to
-// revokes too, so that a removed member cannot retaliate by back-dating. A void operation may therefore take effect
-// again as the set grows. The space's resolver settles revokes that would void each other (resolver.go). A fork voids
-// operations but does not prevent their admission.
-//
-// Scoped, delegated and expiring rights build on this (delegation.go). So do demotions and renewals, with which a space
-// of op.CharterV2 keeps what its author was allowed to write throughout (continuity.go). A quota affects both decisions
-// (quota.go). So do checkpoints, which fix the verdicts of what they cover (checkpoints.go). A space of op.CharterV3
-// also has linked devices (devices.go), and its users can leave and its owners change (succession.go).
 package rights
 
 import (

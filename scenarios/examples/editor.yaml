@@ -1,4 +1,4 @@
-# Concurrent edits, a branch and a version of one document. docs/lgos/apps/editor.md describes the requests.
+# Concurrent edits, a branch and a version of one document. docs/reference/requests.md describes the requests.
 about: Ann splits a paragraph while Bob types into it behind a partition. She then merges his branch, and her version stays.
 duration: 22s
 network: {latency: 40ms}

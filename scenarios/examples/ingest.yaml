@@ -1,4 +1,4 @@
-# Files become documents, and an agent makes a course of one. docs/lgos/ingestion.md describes the request and the limits.
+# Files become documents, and an agent makes a course of one. docs/lgos/ingestion.md describes the limits.
 about: Ann and Bob ingest the same page on two sides of a partition. Bob's second file is cut short, and writes nothing.
 duration: 15s
 groups:

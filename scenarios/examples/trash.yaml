@@ -1,4 +1,4 @@
-# The trash, and what protects the work of others. docs/lgos/apps.md describes the requests and the view.
+# The trash, and what protects the work of others. docs/lgos/apps.md describes the rules.
 about: Bob may not delete a channel or a document in which Cat wrote. Offline he can, and Ann restores both with their parts.
 duration: 40s
 network: {latency: 40ms}

@@ -12,7 +12,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
-// The times of docs/lgos/erasure.md, with allowances for the commits and the voting.
+// The times of node/internal/apps/trash/doc.go, with allowances for the commits and the voting.
 const (
 	listingTime    = 15 * time.Second // for the node of a text's author or of an admin, to ask for its erasure
 	certifyingTime = 30 * time.Second // for the beacons, to erase what is due

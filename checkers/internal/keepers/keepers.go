@@ -1,4 +1,4 @@
-// Package keepers says for how long a write may wait for the hosts that keep its content. See docs/lgos/content.md.
+// Package keepers says for how long a write may wait for the hosts that keep its content. See node/internal/content.
 package keepers
 
 import (

@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// This file reads disks as docs/lgos/storage.md describes them. A journal record is "op/SPACE/NUMBER" in format 1 and
+// This file reads disks as node/journal/doc.go describes them. A journal record is "op/SPACE/NUMBER" in format 1 and
 // "op2/SPACE/NUMBER-WRITER" in format 2. An odd number is pinned, and half the number is the slot that durable marks count.
 
 // record is a journal record.

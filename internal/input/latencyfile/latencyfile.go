@@ -1,8 +1,3 @@
-// Package latencyfile reads measured latencies between sites: matrices and lists of pairs as text, nested JSON, and graphs
-// in the GML of the Shadow simulator.
-//
-// Each format's reader collects the cells as text. Units and decimal marks are settled afterwards, since they depend on the
-// whole file.
 package latencyfile
 
 import (

@@ -36,4 +36,24 @@
 //   - Remembered states of souls without a subscriber: 32 MiB. Beyond that, they are forgotten.
 //   - Unread bytes for a client: 16 MiB. Beyond that, the connection closes.
 //   - Clients: 64. Beyond that, the status is 503.
+//
+// Every change of the space rereads all subscribed souls, and all of chat if one belongs to it, so delay grows with both.
+// Only the space's quota limits what clients store. The gateway does not relay what it does not store, search souls by
+// range, or ask clients for data.
+//
+// # Rights
+//
+// The gateway is a member with its own identity and node (gun.db in the data folder), which an admin can demote or remove.
+// It signs all clients' writes, so tabs cannot tell them apart. Programs that send no origin need only the URL's key.
+//
+// # Conflicts and refusals
+//
+//   - In a free soul the greater state wins, and then the greater JSON text. Puts to chat apply in order of arrival, and
+//     other members' writes in the graph's order.
+//   - A put is one operation for each field, and two more for a new soul.
+//   - If the beacon has not stored a put after 8 seconds, ack.err begins with "not durable yet", but the write still takes
+//     effect when the beacon returns.
+//   - A refused put gets ack.err, and the node's denial in ack.code. The client keeps its value, except in existing fields
+//     of chat or "lgos", which the gateway corrects unless a limit was exceeded. A refused get looks like a missing node.
+//   - A client that keeps the browser's store must pass {acks: 1} after the callback, and test ack.ok.durable.
 package gun

@@ -1,4 +1,3 @@
-// Package jobs is the server's side of the jobs that a tab runs, and holds their tests in Chromium.
 package jobs
 
 import (

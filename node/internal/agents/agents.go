@@ -1,9 +1,3 @@
-// Package agents runs agents for a node's user (NODE-2, TASK-5). The sandbox is outside the node, which sees an agent
-// only as the outcomes of its steps. Those may come from workers, so this package trusts none of them: it enforces the
-// lists of requests and the limits on calls itself.
-//
-// An agent's queries and proposals go through the node's router like a client's requests, so rights, domain rules,
-// encryption and durability apply to them unchanged. Runs are not kept on disk: a restart ends them.
 package agents
 
 import (

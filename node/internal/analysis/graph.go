@@ -1,5 +1,3 @@
-// Package analysis turns a question about the graph of a space into the input of a compute kernel, and the kernel's output
-// into elements (TASK-4). Workers get only numbered vertices and edges. docs/lgos/analyses.md has the requests.
 package analysis
 
 import (

@@ -13,7 +13,7 @@ import (
 // Schema is the schema of the first release that runs analyses.
 const Schema = 5
 
-// The compute kernels, whose inputs and outputs docs/lgos/kernels.md defines.
+// The compute kernels, whose inputs and outputs package gpu defines.
 const (
 	Reach      = "bfs.u32"
 	Components = "components.u32"

@@ -1,17 +1,3 @@
-// Package content stores and transfers the bytes of files, attachments and images (NODE-4, REP-3).
-// docs/lgos/content.md describes it.
-//
-// An operation names at most one piece of content, by a Ref in its arguments: a random key, and the hash of what was
-// encrypted under it. Disks and frames hold only that ciphertext, so content is as secret as the operation's body.
-//
-// A host that keeps content for others need not read the body. It learns what to keep from a claim, which the author's
-// device signs (replication.go), and when to release it from a notice, which a user who may delete it signs (notice.go).
-// Holders replace each other's lost copies (repair.go).
-//
-// A download uses up to 4 holders, each according to its rate (chunk_requests.go). It verifies every chunk, and drops a holder
-// that sends a wrong one. The list of a piece above 8 MiB travels in parts of 16 KiB.
-//
-// The operands of private tasks are pieces too, which no operation names (operand.go).
 package content
 
 import (

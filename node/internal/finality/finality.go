@@ -1,9 +1,3 @@
-// Package finality indexes the checkpoints that a log's certificates prove: which certificates are admissible, which
-// checkpoints count, and what they cover. All its answers are functions of sets of operations.
-//
-// Checkpoints form a chain unless a quorum has signed twice or an owner has forced one, and a tree in general. Those
-// count that lead to the forced checkpoint with the highest (term, id), and from there on until the tree branches. For
-// the forced ones that are left out of that, see forces.go, and for concurrent upgrades, upgrade.go.
 package finality
 
 import (

@@ -1,11 +1,3 @@
-// Package graphtask computes the tasks that a worker answers from its own replica of a space (TASK-1): a graph query,
-// a full-text index and an application's view.
-//
-// The requester pins a version into the input. The output is a function of that input alone, because a worker whose
-// result differs is convicted. It is computed on the state of exactly the version's causal past: rights, equivocations
-// and domain rules are judged within that past, whatever the worker has seen since and whoever is signed in there.
-// In a sealed space the input also pins the keys with which that past is read. A worker that lacks text of that past gives
-// no output.
 package graphtask
 
 import (

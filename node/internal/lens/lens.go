@@ -1,12 +1,3 @@
-// Package lens migrates the graph when it is read (VER-3, I27).
-//
-// Signed operations cannot be rewritten, and older releases must keep reading new ones. So a property keeps its stored
-// form, a last-writer-wins register, and a later schema sees it through a lens. Every lens must obey three laws:
-//   - get/put: writing back what Get returned, after all other writes, does not change what Get returns;
-//   - put/get: after such a write of any value that Put accepts, Get returns that value;
-//   - Get depends only on the set of effective writes and their causal order, not on their order of arrival.
-//
-// The last law holds for any Get that is a function of its History.
 package lens
 
 import (

@@ -1,9 +1,3 @@
-// Package stamps derives the time by which a space of charter version 3 orders last-writer-wins values and messages. An
-// operation's stamp is (time, clock, id). Its time is its author's wall clock, lowered to the time of its covering
-// checkpoint plus Tolerance, and then raised to the times of its parents. Clocks break ties, so stamps extend causality.
-//
-// Times are a function of the set of operations. They need only headers and certificates, so a replica that cannot read
-// an operation, or has it without its body, derives the same. They must never decide rights.
 package stamps
 
 import (

@@ -84,4 +84,39 @@
 //   - A requester that is rolled back leaves such tasks and their operands on its disk, and resumes them after the next
 //     upgrade.
 //   - Builds up to v0.7 ignore evidence about such a task.
+//
+// With an operand, the "input" of a product holds m, k, n and A, and that of cosine.topk holds n, dim, k and the query.
+//
+//   - add_operand stores "data" on the requester's disk, and replies with its SHA-256. Adding it again changes nothing.
+//   - run_task is denied as "not-found" if the node lacks its operand, and as "invalid" if that does not fit the input. If
+//     an operand is removed or damaged, a task that is resumed or revisited fails as "not-found".
+//   - remove_operand is denied as "limit" while an open task names the operand.
+//   - Towards a worker's operand_bytes, an operand counts with its full size from its first chunk on, and as at least 16
+//     KiB. A lower limit binds at once, and 0 removes all. Withdrawing consent removes none.
+//   - One requester's queued jobs can take all of a worker's room. It then declines the other operands of that space until
+//     those jobs end.
+//   - A plan holds only the seed of random weights. A simulation holds their bytes once for all hosts, except on hosts that
+//     run a compiled build.
+//
+// # Deadlines and the user's limits
+//
+// Sleep and forward jumps of the clock count towards a deadline. The requester checks the input itself, and denies an
+// invalid one at once as "invalid", with the compute kernel's message.
+//
+// A worker's terms bind at once, also for public tasks. A running job is not interrupted, but its result is discarded if
+// consent was withdrawn. A withdrawal that is denied as "disk-format" or "outdated" has no effect.
+//
+// # Referees and comparators
+//
+// "adaptive" with "audit: 0" and "referee: none" is BOINC's rule. Without a referee, "adaptive" and "bisection" ask more
+// workers until two agree, while "spot-check" and "validator" wait for a referee. A clique that shares its jobs can
+// recognize spot checks.
+//
+// A task may loosen its job's comparator, but not tighten it. An accepted output can be off by twice the tolerance. If two
+// "top-k" lists name different indices, the requester computes the score of each from the input, so only true near ties
+// agree.
+//
+//   - Majorities, silence and text generation convict nobody.
+//   - Other requesters follow evidence only from a validator.
+//   - A conviction revokes no role. A Byzantine admin can convict anybody.
 package tasks

@@ -18,4 +18,20 @@
 // New work gets a checkpoint after 5 s. A change of rights or a write that asks for final gets one at once, but at most two
 // begin in a second. An idle space gets one only to erase text. A silent proposer costs a round: 2 s, or more with slow
 // disks.
+//
+// A checkpoint's time is the median of the voters' clocks. After an idle hour, a restart of a sole voter can delay an
+// erasure by 70 minutes.
+//
+// A forced checkpoint is final once its voters certify a successor. It changes nothing if they have already gone on without
+// it.
+//
+// # What a checkpoint makes final
+//
+// A final operation has no effect if it refers to an element that its checkpoint does not cover, since that could change
+// its verdict later. Only a Byzantine node signs one.
+//
+// In a sealed space, the final reply to a write in a room or a channel waits for the keys of what its members or its
+// creator wrote up to that checkpoint, which may be a removal. A write gets no third reply if such a key never comes: its
+// holders are gone or Byzantine, or a secret history's epoch began concurrently with the user's admission. The next change
+// of rights by a holder ends that last case.
 package voting

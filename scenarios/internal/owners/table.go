@@ -6,7 +6,7 @@ package owners
 func table() []row {
 	return []row{
 		// The node's wiring. A new file of this folder needs a row.
-		{"node", "node boot keys jobs modules inspect inspect_view packet receive write_queue waits", "register disk catch-up", ""},
+		{"node", "doc node boot keys jobs modules inspect inspect_view packet receive write_queue waits", "register disk catch-up", ""},
 		{"node", "request denial authoring", "register graph files", "clumsy"},
 		{"node", "module_host module_timers", "chat agents calls disk", ""},
 		{"node", "opening snapshots disk_format first_start", "disk releases", ""},

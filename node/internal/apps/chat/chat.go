@@ -1,5 +1,3 @@
-// Package chat is the application Chat (APP-CHAT), in two modules. Module has the channels, threads and messages of every
-// node release; node/app/chat, which is exported, drafts and renders them. InboxModule has what schema 4 introduced.
 package chat
 
 import (

@@ -1,3 +1,6 @@
+// Package chat is the application Chat (APP-CHAT), in two modules. Module has the channels, threads and messages of every
+// node release; node/app/chat, which is exported, drafts and renders them. InboxModule has what schema 4 introduced.
+//
 // # Types
 //
 // Release 4 adds four immutable types, which any writer may create:
@@ -69,4 +72,18 @@
 // A message takes up to 10 files. PNG, JPEG, GIF and WebP of up to 50 megapixels are recognized by their bytes and shown;
 // anything else, SVG too, is only downloaded. Reading a channel also marks its threads as read, so their counts of new
 // replies last only until a reload.
+//
+// # Read and unread
+//
+// A marker covers the messages of its channel or thread that are in its causal past, up to "through", even those not yet
+// shown or decrypted. mark_chat_unread wins over a concurrent marker. With over 64 concurrent heads, a marker may leave
+// messages unread; mark again.
+//
+// An attachment that is added by "size" and "hash" cannot be fetched.
+//
+// # The agent
+//
+// "triage {channel, thread}" reads the last 100 messages. It posts the hint "summary", "{text, topics, classes, messages}",
+// with up to three messages picked by SumBasic. The latest three unclassified questions, tasks and problems get the hint
+// "class": "question", "task" or "problem".
 package chat

@@ -121,4 +121,65 @@
 //   - Typing and marking in the main line read only their block, though views copy the rest. Other edits copy the tree of
 //     blocks. Views of branches, suggestions and versions, and edits of branches, read the whole document. Positions refer
 //     to the state after the user's earlier edits.
+//
+// # Types
+//
+// Any writer creates each type. Properties and relations are fixed unless stated otherwise. Any writer deletes a section,
+// and creators and admins delete documents, comments and locks. Nobody deletes the other types.
+//
+//   - Document. Registers: title, body and long_marks, all by any writer.
+//   - Block, and Section for a heading. Registers: node; a section's title by any writer. Relations: block_of.
+//   - Comment. Registers: text, from, to; resolved by any writer. Relations: comment_on.
+//   - Suggestion and Branch. Registers: title. Relations: proposal_for, change_to; accepted_in, rejected_in and a branch's
+//     change_to by any writer.
+//   - Review. Registers: verdict, text. Relations: review_of.
+//   - Version. Registers: title. Relations: version_of.
+//   - SectionLock. Relations: lock_on.
+//   - DocumentImage. Registers: hash. Relations: image_of.
+//
+// In a link or in the Hub, a heading has the type Section and its text as the title. Any other block has the type Block and
+// none. Nodes up to v0.7 show the section's own "title" instead, which only direct edits update. It is erased once it
+// differs from the heading.
+//
+// # The operations of apply_block_op
+//
+// Positions count code points, a hard break is a newline, and blocks keep their ids. With "last", a later sibling, an "op"
+// covers all blocks from "block" to that one.
+//
+//   - type (at, length, text) replaces a range.
+//   - insert (content, before) adds a block, or those of a "doc", as siblings after or before the block. Beside an item, it
+//     adds the items of a list.
+//   - delete (last) removes the blocks with all that they contain.
+//   - split (at) starts a block of the same type in the same container; at the end of a heading, a paragraph.
+//   - merge appends the text to the leaf before it, but not across the border of a cell.
+//   - annotate (at, length, mark, remove, last; for a link, href or target) marks a range. Here "last" is any later
+//     paragraph or heading, and the range ends after its first "length" characters; code blocks in it are passed over. A
+//     "target" becomes the "href" "lgos:ID" and a Reference from the block.
+//   - retype (content with only type and attrs) changes attributes, or the type among paragraph, heading and code block,
+//     the two lists, or the two cells.
+//   - wrap (last; content, an empty quote or list) puts the blocks into the quote, or each into an item of the list.
+//   - unwrap gives the blocks in a quote, a list or an item to the container around that.
+//   - indent and outdent (last) put items into the sublist of the item before them, or after the item around their list. At
+//     the top, outdent unwraps.
+//   - reparent (last, to, content) is the general form of these four. The blocks go into the container "to", which is
+//     around them or next to them, and there into "content", a chain of new quotes, lists and items. The reading order
+//     stays; a container that is interrupted is cut in two.
+//   - move (to, before) makes the block the sibling after or before "to".
+//   - insert_column (before; content, a row with the column's cells from the top) adds a column beside the cell "block".
+//   - delete_column removes the column of the cell "block".
+//
+// Nodes of v0.2 and release 4 deny those from retype on.
+//
+// # The agent
+//
+// "writer {document, block}" posts the hints "outline", "[{title, level, words, keywords}]", and "completion", "{block,
+// text}": up to 8 words from the document's 4-grams.
+//
+// # The checker intent
+//
+// The editor's oracle reads the same format as the node, so it would miss a mistake in the design of that format. The
+// checker intent knows only clients' requests and views, and follows characters that were typed only once, as in
+// "shared-document". It knows which characters a request meant only if the host showed the document just before, or the
+// block is unedited. Otherwise it accepts every possible meaning. It checks a table's columns only at the end, and only if
+// users inserted and deleted whole rows and columns.
 package editor

@@ -85,4 +85,9 @@
 //   - A digest signed with over 64 heads is not exact. Releases 4 and 5 regard each other's digests as not exact if those
 //     follow an operation kind of release 5.
 //   - A view's cost grows with the user's read mentions. The first after a boot, sign-in or late key reads the whole log.
+//
+// # The agent
+//
+// "digest {feed}" reads a feed and up to 3 of its documents. It posts the hint "digest": "{headline, keywords, highlights:
+// [{about, title, type}], documents: [{document, title, sentences}]}".
 package hub

@@ -1,5 +1,3 @@
-// Package ingestion turns a file into a Document of the editor (INGEST-1). The host's device parses it in the sandbox, and
-// the node then signs as many operations as the document needs. A restart ends that without a reply.
 package ingestion
 
 import (

@@ -50,4 +50,47 @@
 //   - {path, remove: true}: removes a key.
 //   - {path, at, delete, insert}: in the list at the path, replaces "delete" items from index "at" on by the items of
 //     "insert".
+//
+// # What all applications share
+//
+//   - Every view has the user's "role", and nothing else for a user without one. A subscribed view shows a new role within
+//     1 s after the host applies it. In a plain space that keeps nothing secret, since the node still has the operations.
+//   - Lists are in order of creation, by (clock, id), unless stated otherwise. Messages are in the order of their stamps.
+//     Clients must ignore unknown fields.
+//   - Apart from channels, threads, messages and mentions, an element is an application's only if an operation of schema 4
+//     or later created it. Generic requests cannot change an application's elements.
+//   - A Reference links any two elements, and outlives them. It shows a block as its document does. A Hint is an agent's
+//     output about an element. Views list outgoing links first, and the newest hint of each kind.
+//
+// The views have these forms in common:
+//
+//	summary: {element, state: live | deleted | missing, type, app, title}
+//	link:    {summary of the other end…, reference, direction: out | in, label}
+//	hint:    {hint, kind, author, value}
+//
+// An independent oracle renders each view, or decides each write, from the operations that the host had. Every subscribed
+// view is checked at the end, and may lag by one second. Other replies are sampled evenly, under 64 of each kind and fewer
+// in a large space; the rest count as skipped.
+//
+// # Links between spaces
+//
+// A link to another space belongs to the linking space, and stores only the two ids and its label. It shows:
+//
+//   - To a user with a role in the other space, on a node that has it: "space", and the target's current summary.
+//   - To any other user, and every agent: "space", "element" and the state "elsewhere".
+//   - On a node of v0.6 or earlier: the state "missing", without ids or label. That node keeps the link and can remove it,
+//     but denies to_space.
+//
+// The other space has no incoming link, and its goals are no channel's project. In the graph, the Reference lacks link_to,
+// and its "label" is "[label, space, element]", which the rules of every release permit.
+//
+// # Deletions
+//
+//   - The tasks of a deleted goal, milestone, event or resource stay, a milestone's in its goal. A goal's milestones stay
+//     too.
+//   - A room's calls and files go with it, and under charter version 3 its encrypted messages.
+//   - A module, role or policy cannot be deleted while it is in use.
+//   - Prerequisites on the lessons of a deleted course, or on a deleted lesson, end. Progress counts what is left.
+//   - A document's comments, proposals, versions and images go with it.
+//   - The hints that a deleted hint replaced stay hidden.
 package kit

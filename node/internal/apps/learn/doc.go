@@ -58,4 +58,18 @@
 //   - An assignment's question is its title, of up to 200 bytes.
 //   - A change recomputes a learner's states in time linear in the space's lessons, times the changes of the learner's
 //     courses.
+//
+// # The agent
+//
+// "course {document}" makes modules of top-level sections and lessons of subsections, and merges the shortest until the
+// course fits. It outputs "course" and the number of "lessons". It skips front and back matter only by English titles, and
+// needs headings or a model.
+//
+// # Lessons
+//
+// A lesson's text is the documents or sections that its teacher links with the label "source". A Byzantine learner can
+// claim to have known an earlier version of the course.
+//
+// A lesson added concurrently with its module's deletion is in no course until the node of its author or of the deleter
+// restores the module, which it does unasked. That needs version 3, and the module must still be in the trash.
 package learn

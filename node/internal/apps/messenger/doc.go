@@ -129,4 +129,38 @@
 //     it fetches them again. The files that it offers are not replicated, and last only on newer nodes that keep_file them.
 //   - A tab is in one call at a time. The page shows a room's latest 1,000 messages, and older ones only in Chat.
 //   - A change in a watched room costs time linear in its messages.
+//
+// # Members of a room
+//
+// Under charter version 3:
+//
+//   - When a member leaves or is removed, its concurrent writes and additions are invalidated with the reason "room",
+//     unless they are final. So is all that rests on them. Its removals of others stand.
+//   - A user whom the manager removes from a guild room cannot write in its channel or join again until a member adds them.
+//     A member of a guild room can back-date its joining, and so appear to be the longest-serving.
+//   - An expiry, a demotion or a recall ends no membership.
+//   - If no member may write, an admin may delete the room, but gets no key.
+//   - If the room's creation is invalidated, its messages stay in the channel, for those who have their keys.
+//   - An upgrade of the space leaves members and messages as they were.
+//
+// Versions 1 and 2 replay the changes by (clock, id). There the creator always manages the room, a revoked user who returns
+// is a member again, and a removed one can back-date additions.
+//
+// A write is denied as "private" if its user is outside the room, or if it mixes scopes.
+//
+// # Agents in a room
+//
+// Once a run's query has named or shown a private element, it may write only into that room. Its hints about other elements
+// are encrypted for the user's devices alone, and a run with "verify" fails rather than send a job to workers. Under
+// version 3 and "sealed: joined", a run that has read secret history is confined to such hints too, except for lasting work
+// such as a course.
+//
+// # Limits of calls
+//
+//   - Loss counts only gaps between frames that arrived, so not audio sent before a link opens.
+//   - A backlog of operations can make audio late, and so can a file that is exchanged with release 4. Release 4 shows no
+//     captions.
+//   - Calls are tested by playing a WAV file as the microphone and comparing loudness at both ends every 20 ms, and with
+//     "speechSynthesis" replaced.
+//   - No Byzantine strategy forges direct frames.
 package messenger

@@ -1,4 +1,6 @@
-// Package subscription has the profiles, roles, policies, plans and invitations of a space.
+// Package subscription is the application that manages access (APP-SUB). Its elements name and describe users, roles,
+// policies and plans, but give no right: node/rights is the only authority. The views join the elements with the grants that
+// hold, and offer the fields of the rights requests that put a role or a plan into effect.
 //
 // # Types
 //
@@ -100,4 +102,18 @@
 //   - A grant shows only its newest policy. Older ones, and the terms of a delegation's issuer, still apply.
 //
 // # Relation to rights
+//
+// # Changing access
+//
+// Views provide the fields for the requests that change rights.
+//
+//   - To assign a role, send its "grant" fields and "who" in "grant", "delegate", "demote" or "narrow". A grant with
+//     "until" or "epoch" is temporary.
+//   - To subscribe a user, grant the plan's "grant", with "until" if it has period_ms. Then send record_subscription.
+//   - To renew, do the same with the subscription's "renew", before its end.
+//
+// A cancelled subscription lasts to the end of its period. "revoke" ends access at once. The workload "apps" simulates
+// invitations with "apps: [invitations]".
+//
+// A clause with only "kinds" permits no mutation: give "types" too.
 package subscription

@@ -1,6 +1,3 @@
-// Package subscription is the application that manages access (APP-SUB). Its elements name and describe users, roles,
-// policies and plans, but give no right: node/rights is the only authority. The views join the elements with the grants that
-// hold, and offer the fields of the rights requests that put a role or a plan into effect.
 package subscription
 
 import (

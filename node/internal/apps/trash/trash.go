@@ -1,7 +1,3 @@
-// Package trash lists what was deleted in any application and restores it, in a space with charter version 3.
-//
-// The retention binds only the node that takes a request. Replicas apply a restoration whenever it arrives, so no clock decides
-// an operation's effect.
 package trash
 
 import (

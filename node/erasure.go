@@ -278,7 +278,7 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 	if s.asking = len(withheld) > 0; !s.asking {
 		return
 	}
-	if n.overlay.IsLeaf() && n.reconciler != nil && n.reconciler.IsFarBehind(l) { // the proofs are probably among what it lacks
+	if n.overlay.Pace().OnePull && n.reconciler != nil && n.reconciler.IsFarBehind(l) { // the proofs are probably among what it lacks
 		host{n}.After("request-payloads", timing.LongestSilence, func() { n.askForWithheld(s) })
 		return
 	}
@@ -301,8 +301,8 @@ func (n *Node) askForWithheld(s *erasingSpace) {
 	}
 	const maxDoublings = 4
 	pause := timing.Retry << min(s.inVain/max(2*len(links), 1), maxDoublings)
-	if n.overlay.IsLeaf() { // the last answer may still be queued
-		pause = max(pause, timing.LongestSilence)
+	if pace := n.overlay.Pace(); pace.OnePull { // the last answer may still be queued
+		pause = max(pause, pace.Patience)
 	}
 	host{n}.After("request-payloads", pause, func() { n.askForWithheld(s) })
 }

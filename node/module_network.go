@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/apps/carets"
 	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
@@ -36,29 +37,42 @@ func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel
 	if l == nil || l.Version < wire.V4 || !l.Open(log.ID) {
 		return false
 	}
-	isChunk := topic == content.Topic && len(body) >= minChunkFrame
-	isCaret := topic == carets.Topic
-	switch {
-	case isChunk && !l.Upload().TakeChunk(len(body), n.now.Mono):
-		return false
-	case isCaret && !l.Upload().HasRoomForCaret(n.now.Mono):
-		return false
-	case !n.overlay.GrantsDirect(l, len(body)+directOverhead):
+	class := classOf(topic, channel, len(body))
+	if !l.Upload().Allows(class, n.now.Mono) {
 		return false
 	}
-	if isChunk || channel == step.Unreliable {
+	if class == flow.Chunks {
+		l.Upload().NoteChunk(len(body), n.now.Mono)
+	}
+	if !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
+		return false
+	}
+	if class == flow.Chunks || class == flow.Voice {
 		l.StreamedAt = n.now.Mono
 	}
 	f := &wire.Direct{Space: log.ID, Topic: []byte(topic), Body: body}
-	if isChunk {
+	if class == flow.Chunks {
 		n.sendChunk(l, f)
 		return true
 	}
 	n.overlay.Send(l, channel, f, n.out)
-	if isCaret {
+	if class == flow.Carets {
 		n.overlay.Probe(l, n.out)
 	}
 	return true
+}
+
+// classOf returns the class of a direct frame with a body of some size.
+func classOf(topic string, channel step.Channel, bytes int) flow.Class {
+	switch {
+	case channel == step.Unreliable:
+		return flow.Voice
+	case topic == content.Topic && bytes >= minChunkFrame:
+		return flow.Chunks
+	case topic == carets.Topic:
+		return flow.Carets
+	}
+	return flow.Control
 }
 
 // SetCall implements the host of package messenger.

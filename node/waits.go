@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/codec"
+	"github.com/lifegraph-os/lgos-sim/node/internal/content"
 	"github.com/lifegraph-os/lgos-sim/node/internal/wait"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -152,7 +153,7 @@ func (o contentLinks) SendWait(peer step.Addr, space op.SpaceID, bytes int) wait
 		return w
 	}
 	l := o.LinkTo(peer)
-	if reason := l.Upload().ChunkWait(o.Now()); bytes >= minChunkFrame && reason != wait.None {
+	if reason := l.Upload().Wait(classOf(content.Topic, step.Reliable, bytes), o.Now()); reason != wait.None {
 		return wait.Wait{Reason: reason, Peer: peer}
 	}
 	return o.DirectWait(l, bytes+directOverhead)

@@ -7,7 +7,7 @@ also:
     find: "q.isOverdue && (q.from.relayed() || !q.from.has || !q.IsCarried())"
     replace: "q.isOverdue"
   - file: node/internal/content/chunk_requests.go
-    find: "owed < maxWindow && path.HasSharedRoom(s.Host.Now())"
+    find: "owed < maxWindow && reason == wait.None"
     replace: "owed < relayWindow"
 scenario: checkers/mutants/scenarios/photos-on-a-slow-link.yaml
 caught_by: delivery

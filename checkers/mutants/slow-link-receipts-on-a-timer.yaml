@@ -10,14 +10,14 @@ also:
     find: "now >= p.askedAt+r.cfg.Retry && r.mayWait(p, now)"
     replace: "now < 0"
   - file: node/replica/receipt_order.go
-    find: "r.overlay.IsLeaf() && len(r.own) > typedWrites"
+    find: "r.overlay.Pace().NoSpares && len(r.own) > typedWrites"
     replace: "len(r.own) < 0"
   - file: node/replica/receipt_backlog.go
-    find: "if !isTyped && !r.hasSharedRoom(now) {"
-    replace: "if !isTyped && l.Version == 0 {"
+    find: "return r.overlay.Uplink().Allows(r.classOf(p.urgency), now)"
+    replace: "return true"
   - file: node/replica/receipt_backlog.go
-    find: "case !s.IsCarried() && r.overlay.MayBeSlow():"
-    replace: "case now < 0:"
+    find: "max(r.cfg.Retry, r.overlay.Pace().Patience)"
+    replace: "r.cfg.Retry"
 scenario: scenarios/testdata/slow-links/backlog-to-neighbours.yaml
 caught_by: assertions
 says: bytes sent

@@ -3,6 +3,7 @@ package gossip
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
@@ -48,6 +49,13 @@ func priority(o *op.Operation) int {
 		return prioritySmall
 	}
 	return priorityLarge
+}
+
+func classOf(priority int) flow.Class {
+	if priority == priorityRights {
+		return flow.Control
+	}
+	return flow.Pushes
 }
 
 // Push sends an operation to a peer as soon as the link has credit and nothing more urgent is queued. If the queue
@@ -130,7 +138,7 @@ func (b *Broadcast) send() {
 //
 // Large copies also wait for the peer's pull. It would lack their ancestors until then, and its causal buffer may not keep them.
 func (b *Broadcast) holdsBack(p *Peer, priority int) bool {
-	if priority != priorityRights && p.Link.Upload().RoomForPushes(b.now) <= 0 {
+	if !p.Link.Upload().Allows(classOf(priority), b.now) {
 		b.overlay.Probe(p.Link, b.out) // the requests under way may never be answered
 		return true
 	}
@@ -144,7 +152,7 @@ func (b *Broadcast) push(p *Peer, k int) {
 	f.Space, f.Ops = p.topic.Space, f.Ops[:0]
 	most := pushBytes
 	if k != priorityRights {
-		most = min(most, p.Link.Upload().RoomForPushes(b.now))
+		most = min(most, p.Link.Upload().PushBytes(b.now))
 	}
 	for _, x := range p.queues[k] {
 		raw := x.op.Bytes

@@ -35,7 +35,7 @@ func (r *Reconciler) Repair(now time.Duration, out *step.Effects) (pending bool)
 
 // mayRepair reports whether missing parents may be requested beside the pulls, which may bring them too.
 func (s *spaceSync) mayRepair() bool {
-	if s.g.overlay.IsLeaf() {
+	if s.g.overlay.Pace().OnePull {
 		return !slices.ContainsFunc(s.partners, s.isAwaited)
 	}
 	return !s.busy() || s.turnHolder.suspect || s.turnHolder.pull.small()

@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/gossip/setdiff"
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
-	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -72,7 +71,7 @@ func (s *spaceSync) startPull(p *partner) {
 	s.claimants = slices.DeleteFunc(s.claimants, func(q *partner) bool { return q == p })
 	f := wire.Pull{Session: x.Session, Upto: x.claim.Count, Count: x.count, Salt: p.sketch.Salt}
 	isOpen := func(q *partner) bool { return q != p && q.pull != nil && !s.gone(q) } // its response may be in a queue
-	f.Gently = s.now < s.slowStartUntil || s.g.overlay.MayBeSlow() || slices.ContainsFunc(s.partners, isOpen) && !x.small()
+	f.Gently = s.now < s.slowStartUntil || s.g.overlay.Pace().StartsGently || slices.ContainsFunc(s.partners, isOpen) && !x.small()
 	if s.now < s.urgentUntil || x.isOverflow || x.claim.Count >= x.count+pushOps {
 		ahead := max(int64(x.claim.Count)-int64(x.count), pushOps)
 		f.Upto = uint32(min(int64(x.claim.Count)+ahead, uncounted))
@@ -93,10 +92,7 @@ func (s *spaceSync) reportBacklog() {
 
 // patience returns the least silence after which a pull loses the turn. A leaf cannot afford the duplicates of a second pull.
 func (s *spaceSync) patience() time.Duration {
-	if s.g.overlay.MayBeSlow() {
-		return timing.LongestSilence
-	}
-	return syncTimeout
+	return max(syncTimeout, s.g.overlay.Pace().Patience)
 }
 
 // releaseTurn takes the turn from a pull whose link has closed, and enters slow start. A relay may have closed the link
@@ -118,7 +114,7 @@ func (s *spaceSync) onProgress(p *partner, f *wire.Progress) {
 		s.charge(hashed)
 		x.cells = int(f.Cells)
 		s.send(p, &wire.Cells{Session: x.Session, Cells: cells})
-	case f.State == wire.More && s.g.overlay.IsLeaf() && x.received > x.resumed:
+	case f.State == wire.More && s.g.overlay.Pace().OnePull && x.received > x.resumed:
 		s.resumeAtLeaf(p)
 	case f.State == wire.More && (x.received > x.resumed || x.hasRepeated) && s.now < x.deadline():
 		s.resume(p)

@@ -165,7 +165,7 @@ func (s *spaceSync) mayPullFrom(p *partner) bool {
 	isReady := p.pull == nil && s.now >= p.backoffUntil && p.link.Roomy()
 	return isReady && !slices.ContainsFunc(s.partners, func(q *partner) bool {
 		isOwed := q.peerRecord == p.peerRecord && q.pull != nil && !s.gone(q)
-		return isOwed && (p.claimedAt < q.pull.since+claimTransit || s.g.overlay.IsLeaf() && s.now < q.pull.since+timing.LeafRotation)
+		return isOwed && (p.claimedAt < q.pull.since+claimTransit || s.g.overlay.Pace().OnePull && s.now < q.pull.since+timing.LeafRotation)
 	})
 }
 
@@ -196,7 +196,7 @@ func (s *spaceSync) isAwaited(p *partner) bool {
 	case p.pull.received == 0 && s.g.overlay.MayBeQueued(p.pull.since):
 		return true
 	}
-	return !p.suspect && (s.isLive(p) || s.g.overlay.MayBeSlow() && s.now < p.pull.since+timing.LongestSilence)
+	return !p.suspect && (s.isLive(p) || s.now < p.pull.since+s.g.overlay.Pace().Patience)
 }
 
 // isLive reports whether a partner has a pull that is not overdue.

@@ -108,11 +108,11 @@ func (x *pullSession) awaitsResume(now time.Duration) bool {
 // They would take turns in it, and each would be idle while another waits for a retransmission. So a pull that is being answered keeps
 // only to its own window, unless there is a sign that the link is slow.
 func (s *spaceSync) hasRoomForPack(p *partner) bool {
-	o := s.g.overlay
-	if p.server.isResumed && !o.MayBeSlow() && !o.IsDraining() {
-		return p.link.Upload().HasOwnRoomForPack(s.now)
+	class := flow.Packs
+	if p.server.isResumed && !s.g.overlay.Pace().OneRequester {
+		class = flow.ResumedPacks
 	}
-	return p.link.Upload().HasRoomForPack(s.now)
+	return p.link.Upload().Allows(class, s.now)
 }
 
 // skipCarried omits the next entries of a session for as long as the connection has carried them.
@@ -186,8 +186,7 @@ func (s *spaceSync) turnsAway(p *partner) bool {
 		p.waitsSince = s.now
 	}
 	isServed := func(q *partner) bool { return q != p && s.isServing(q) }
-	isSlow := s.g.overlay.MayBeSlow() || s.g.overlay.IsDraining()
-	return isSlow && s.now < p.waitsSince+timing.LongestWait && slices.ContainsFunc(s.partners, isServed)
+	return s.g.overlay.Pace().OneRequester && s.now < p.waitsSince+timing.LongestWait && slices.ContainsFunc(s.partners, isServed)
 }
 
 // isCrowdedOut reports whether a requester must turn elsewhere although turnsAway has let its session begin.
@@ -197,7 +196,7 @@ func (s *spaceSync) turnsAway(p *partner) bool {
 // show a full link, since its requester may be the slow end.
 func (s *spaceSync) isCrowdedOut(p *partner) bool {
 	o := s.g.overlay
-	mayBeFull := o.MayBeSlow() || o.IsDraining() || o.Uplink().IsBlocked(s.now)
+	mayBeFull := o.Pace().OneRequester || o.Uplink().IsBlocked(s.now)
 	if !mayBeFull || s.now >= p.waitsSince+timing.LongestWait {
 		return false
 	}

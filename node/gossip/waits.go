@@ -3,6 +3,7 @@ package gossip
 import (
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/wait"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -102,7 +103,7 @@ func (b *Broadcast) PushWaits(id op.ID, peer step.Addr) (waits []wait.Wait) {
 		case p.Link.Peer != peer || !slices.ContainsFunc(p.queues[:], hasIt):
 		case !p.Link.Roomy():
 			waits = append(waits, p.Link.CreditWait())
-		case p.Link.Upload().RoomForPushes(b.now) <= 0:
+		case !p.Link.Upload().Allows(flow.Pushes, b.now):
 			waits = append(waits, wait.Wait{Reason: wait.PushWindow, Peer: peer})
 		case hasIt(p.queues[priorityLarge]):
 			waits = append(waits, wait.Wait{Reason: wait.LowPriority, Peer: peer})

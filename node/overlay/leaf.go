@@ -81,6 +81,7 @@ func (o *Overlay) becomeLeaf(out *step.Effects) {
 		o.linger = time.Duration(len(o.views)) * timing.LeafLinger
 	}
 	o.isLeaf, o.leafSince, o.queuedAt, o.queue = true, o.now, o.now, queueWatch{}
+	o.enter(calm)
 	out.Note(step.NoteLeaf).N = 1
 	var former []*Link
 	for _, v := range o.views {
@@ -127,6 +128,7 @@ func (o *Overlay) isStreaming(l *Link) bool {
 // rejoin asks the bridges to become neighbours, since their connections are open, and then fills the views as usual.
 func (o *Overlay) rejoin(out *step.Effects) {
 	o.isLeaf, o.leftAt, o.queue = false, o.now, queueWatch{}
+	o.enter(calm)
 	out.Note(step.NoteLeaf)
 	for _, v := range o.views {
 		v.refusals, v.misses, v.pausedUntil = 0, 0, 0

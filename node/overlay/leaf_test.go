@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -66,14 +67,14 @@ func TestSilenceMakesNoLeaf(t *testing.T) {
 	r := newProbedRig(LeafWhenSlow)
 	r.delay = everyPeer(late)
 	r.run(longQueue + 2*watchGap)
-	if !r.MayBeSlow() {
+	if r.mode() == flow.Mesh {
 		t.Fatal("late answers raise no suspicion")
 	}
 	r.rate = 0
 	r.run(proofPeriod + time.Second)
 	r.rate = 16_000
 	r.run(time.Second)
-	if r.MayBeSlow() {
+	if r.mode() != flow.Mesh {
 		t.Errorf("after an outage, the node still suspects a queue; leaf: %v", r.IsLeaf())
 	}
 }

@@ -35,23 +35,51 @@ const (
 	meshRate = 250_000 // in bytes per second; a link that carries this much can afford the mesh, even if it is full
 )
 
+// watchState is what the probes have shown since the last prompt answer, which leads from any state back to calm.
+type watchState uint8
+
+const (
+	calm     watchState = iota // no probe is awaited
+	awaiting                   // one is, and may be overdue
+	allLate                    // it was overdue when a packet arrived, so all peers are probed; a leaf has no need for this state
+)
+
 // queueWatch is the state with which a node looks for a standing queue on its own link.
 type queueWatch struct {
+	state        watchState
+	dueAt        time.Duration // of the first awaited probe, unless the state is calm
+	lateSince    time.Duration // when it last became allLate
+	sent, gotten int           // bytes since then
+	provenUntil  time.Duration // a queue that has made the node a leaf stands until then, unless an answer is prompt
+
 	bytes     int // sent and received since countedAt; a link that carries little has room, and is not probed
 	countedAt time.Duration
-	probedAt  time.Duration // of the last probe
-	dueAt     time.Duration // of the first probe since the last prompt answer; 0 if there is none
+	probedAt  time.Duration // of the last probe; 0 if the next is due at once
 	heardAt   time.Duration // of the last packet on a reliable channel
 	largest   int           // the bytes of the largest recent one
 	largestAt time.Duration
 	reachedAt time.Duration // when the latest probe that has been answered was sent
 	promptAt  time.Duration // of the last answer that met no queue
-
-	provenUntil time.Duration // a queue that has made the node a leaf stands until then, unless an answer is prompt
-
-	lateSince    time.Duration // 0 unless all answers are late
-	sent, gotten int           // bytes since then
 }
+
+// enter changes the state of the watch, and with it perhaps the mode of the link.
+func (o *Overlay) enter(s watchState) {
+	o.queue.state = s
+	o.access.up.SetMode(o.mode())
+}
+
+func (o *Overlay) mode() flow.Mode {
+	switch {
+	case o.isLeaf:
+		return flow.Leaf
+	case o.queue.state == allLate:
+		return flow.Suspect
+	}
+	return flow.Mesh
+}
+
+// Pace returns what the layers must give up for the node's link.
+func (o *Overlay) Pace() flow.Pace { return o.mode().Pace(o.IsDraining()) }
 
 // NoteReliable must be called for every packet of a reliable channel. The length of a recent packet may explain the silence before
 // it: the link also carries large packets that the node never sees, because it has closed their connection, or that wait for a lost one.
@@ -61,7 +89,7 @@ func (o *Overlay) NoteReliable(bytes int) {
 		q.largest, q.largestAt = bytes, o.now
 	}
 	if !o.isLeaf && o.now > q.heardAt+proofPeriod+flow.SlowestTransfer(q.largest) {
-		q.dueAt, q.lateSince = 0, 0
+		o.enter(calm)
 	}
 	q.heardAt = o.now
 	q.bytes += bytes + packetOverhead
@@ -78,15 +106,11 @@ func (o *Overlay) noteSent(bytes int) {
 	o.traffic.noteSent(bytes, o.now)
 }
 
-// MayBeSlow reports whether the node is a leaf, or is finding out whether it should be one. Whatever it sends to many peers at once
-// would then still be queued long after it has left the mesh.
-func (o *Overlay) MayBeSlow() bool { return o.isLeaf || o.queue.lateSince != 0 }
-
 // promptDelay returns the longest delay of an answer on a link that has met no queue.
 func (o *Overlay) promptDelay(l *Link) time.Duration {
 	distance := l.distance()
 	switch {
-	case o.hasBacklog() && o.queue.lateSince != 0: // the windows of a full link let its queue come and go
+	case o.hasBacklog() && o.queue.state == allLate: // the windows of a full link let its queue come and go
 		return distance + flow.PromptDelay/2
 	case o.hasBacklog():
 		return distance + flow.PromptDelay
@@ -96,7 +120,8 @@ func (o *Overlay) promptDelay(l *Link) time.Duration {
 
 // awaitProbe takes a probe that is under way on a link.
 func (o *Overlay) awaitProbe(l *Link) {
-	if o.queue.dueAt == 0 {
+	if o.queue.state == calm {
+		o.enter(awaiting)
 		o.queue.dueAt = o.now + o.promptDelay(l)
 	}
 }
@@ -107,7 +132,8 @@ func (o *Overlay) noteRoundTrip(l *Link) {
 	q.reachedAt = max(q.reachedAt, o.now-delay)
 	o.noteIfQuiet(l, o.now-delay)
 	if delay < o.promptDelay(l) {
-		q.dueAt, q.lateSince, q.provenUntil, q.promptAt = 0, 0, 0, o.now
+		o.enter(calm)
+		q.provenUntil, q.promptAt = 0, o.now
 	}
 }
 
@@ -126,20 +152,21 @@ func (o *Overlay) IsJammed() bool {
 		return true
 	}
 	isLate := o.queue.isOverdue(o.now) && o.now < o.queue.dueAt+longestJam
-	return o.MayBeSlow() && isLate && slices.ContainsFunc(o.links, o.isWatched)
+	return o.mode() != flow.Mesh && isLate && slices.ContainsFunc(o.links, o.isWatched)
 }
 
 // isOverdue reports whether no probe has been answered in time.
-func (q *queueWatch) isOverdue(now time.Duration) bool { return q.dueAt != 0 && now >= q.dueAt }
+func (q *queueWatch) isOverdue(now time.Duration) bool { return q.state != calm && now >= q.dueAt }
 
 // watchQueue sends the probes that are due, and reports whether a queue stands on a link that is too slow for the mesh.
 func (o *Overlay) watchQueue(out *step.Effects) bool {
 	q := &o.queue
 	isHeard := q.heardAt == o.now
-	if q.lateSince == 0 && isHeard && q.isOverdue(o.now) {
+	if q.state == awaiting && isHeard && q.isOverdue(o.now) {
+		o.enter(allLate)
 		q.lateSince, q.sent, q.gotten, q.probedAt = o.now, 0, 0, 0
 	}
-	needsProbe := q.lateSince != 0 && isHeard || q.bytes >= flow.SlowWindow
+	needsProbe := q.state == allLate && isHeard || q.bytes >= flow.SlowWindow
 	mayProbe := q.probedAt == 0 || o.now >= q.probedAt+watchGap
 	if needsProbe && mayProbe {
 		o.probeForQueue(out)
@@ -151,12 +178,11 @@ func (o *Overlay) watchQueue(out *step.Effects) bool {
 	if o.IsDraining() { // the backlog has been slow for as long already
 		period = watchGap
 	}
-	if q.lateSince == 0 || !isHeard || o.now < q.lateSince+period || o.awaitsDistantPeer() {
+	if q.state != allLate || !isHeard || o.now < q.lateSince+period || o.awaitsDistantPeer() {
 		return false
 	}
-	isSlow := max(q.sent, q.gotten) < int(meshRate*(o.now-q.lateSince)/time.Second)
-	q.lateSince = 0
-	return isSlow
+	o.enter(awaiting)
+	return max(q.sent, q.gotten) < int(meshRate*(o.now-q.lateSince)/time.Second)
 }
 
 // awaitsDistantPeer reports whether a peer has not had the time to refute a queue. Near peers may all be silent for other reasons.
@@ -168,7 +194,7 @@ func (o *Overlay) awaitsDistantPeer() bool {
 
 // isWatched reports whether probeForQueue may probe a link.
 func (o *Overlay) isWatched(l *Link) bool {
-	isUsed := len(l.active) > 0 || o.MayBeSlow() && (len(l.bridged) > 0 || o.Pinned(l))
+	isUsed := len(l.active) > 0 || o.mode() != flow.Mesh && (len(l.bridged) > 0 || o.Pinned(l))
 	return isUsed && l.AnswersProbes()
 }
 
@@ -182,7 +208,7 @@ func (o *Overlay) probeForQueue(out *step.Effects) {
 		}
 		o.Probe(l, out)
 		o.awaitProbe(l)
-		if !o.MayBeSlow() {
+		if o.mode() == flow.Mesh {
 			return
 		}
 	}

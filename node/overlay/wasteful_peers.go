@@ -3,6 +3,7 @@ package overlay
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -41,7 +42,7 @@ func (o *Overlay) NoteWaste(l *Link, bytes int) {
 // NoteMalformed charges a peer for a frame that no honest node sends. The acknowledgements of such frames can keep all requests
 // from leaving, and then no answer proves a queue. So a late probe is enough.
 func (o *Overlay) NoteMalformed(l *Link, bytes int) {
-	if !o.chargeWaste(l, bytes) && o.MayBeSlow() {
+	if !o.chargeWaste(l, bytes) && o.mode() != flow.Mesh {
 		l.isWasteful = true
 	}
 }

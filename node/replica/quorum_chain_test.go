@@ -53,7 +53,12 @@ func (w *slowWires) advance(q *Quorums, out *step.Effects) {
 // forcedLeaf is an overlay that is always a leaf.
 type forcedLeaf struct{ *overlay.Overlay }
 
-func (forcedLeaf) IsLeaf() bool { return true }
+func newForcedLeaf(o *overlay.Overlay) forcedLeaf {
+	o.Uplink().SetMode(flow.Leaf)
+	return forcedLeaf{o}
+}
+
+func (forcedLeaf) Pace() flow.Pace { return flow.Leaf.Pace(false) }
 
 func TestBacklogOfALeafReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
 	const writes = 1500
@@ -63,7 +68,7 @@ func TestBacklogOfALeafReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
 		l.Upload().Send(flow.Key{}, 0, 0)
 		l.Upload().Answer(flow.Key{}, 100*time.Millisecond)
 	}
-	q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), forcedLeaf{h.overlay}
+	q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), newForcedLeaf(h.overlay)
 	q.host.Durable = func(uint64, op.ID) { durable++ }
 	for range writes {
 		e := h.write()

@@ -67,7 +67,7 @@ func (r *round) isUnderWay() bool {
 // awaitsOtherBeacons reports whether a write round should outlast the lack of a quorum, because a new one would send its operations
 // again to beacons that have them. A fast link can afford that, if later writes then get into the batch.
 func (q *Quorums) awaitsOtherBeacons(r *round) bool {
-	if len(r.space.unsent) > 0 && !q.host.isSlow() {
+	if len(r.space.unsent) > 0 && !q.host.pace().InOrder {
 		return false
 	}
 	return slices.ContainsFunc(r.votes, func(v vote) bool { return r.isStoredBy(&v) && v.request.IsOpen() })
@@ -106,7 +106,7 @@ func (r *round) hasSetback(patience, now time.Duration) bool {
 // writes on a link that is not slow can afford that, and must be durable within a round even if one of the chosen beacons has crashed.
 func (q *Quorums) patience(s *space, now time.Duration) time.Duration {
 	switch {
-	case !q.host.isLeaf():
+	case !q.host.pace().NoSpares:
 		return timing.Retry
 	case s.hasBacklog(), q.host.Uplink.HasBeenSlow(now):
 		return timing.LongestWait / 2
@@ -161,7 +161,7 @@ func (q *Quorums) watchRequests(r *round, now time.Duration, out *step.Effects) 
 			r.space.demote(v.beacon)
 		}
 		l := q.host.Links.Link(v.conn)
-		if l != nil && q.host.isLeaf() && !l.Upload().IsIdle() { // the answer also frees the window of the requests behind this one
+		if l != nil && q.host.pace().NoSpares && !l.Upload().IsIdle() { // the answer also frees the window of the requests behind this one
 			q.host.Leaf.Probe(l, out)
 		}
 	}
@@ -184,7 +184,7 @@ func (s *space) takesWrites(l *overlay.Link) bool {
 // chooseQuorum returns the beacons to which a space's writes go while all is well, or nil for all. At a leaf they are
 // just a quorum, and the others fetch the operations from those.
 func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
-	if !q.host.isLeaf() {
+	if !q.host.pace().NoSpares {
 		return nil
 	}
 	for _, p := range s.active {
@@ -208,7 +208,7 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseQuorum(r.space, now, out)
 	lead := q.leadOf(r.space, chosen)
-	isBehind := q.host.isSlow() && slices.ContainsFunc(q.rounds, r.follows)
+	isBehind := q.host.pace().InOrder && slices.ContainsFunc(q.rounds, r.follows)
 	asksAll := r.hasSetback(q.patience(r.space, now), now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {
@@ -236,7 +236,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 		case !isDue:
 		case v.answered && v.conn == l.Conn && isBehind && q.wouldRefuseAgain(r, v):
 			r.isHeld = true
-		case q.hasRoom(r, l, now):
+		case l.Upload().Allows(q.classOf(r), now):
 			q.sendWrite(r, v, l, now, out)
 		default:
 			r.isHeld = true
@@ -244,14 +244,12 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	}
 }
 
-// hasRoom reports whether the windows allow a copy of a write round on a link. A leaf has only the shared one, which a sole round
-// would fill with its first copy.
-func (q *Quorums) hasRoom(r *round, l *overlay.Link, now time.Duration) bool {
-	if !q.host.isLeaf() {
-		return l.Upload().HasRoom(now)
+// classOf returns the class of a write round's next copy. A sole round would fill a leaf's window with its first.
+func (q *Quorums) classOf(r *round) flow.Class {
+	if q.hasOneRound() && r.copiesInTransit() == 1 {
+		return flow.SecondCopies
 	}
-	isSecondCopy := q.hasOneRound() && r.copiesInTransit() == 1
-	return isSecondCopy || q.host.Uplink.HasRoomForBeacons(now)
+	return flow.Rounds
 }
 
 // copiesInTransit counts the requests of a write round that their links still carry.
@@ -268,7 +266,7 @@ func (r *round) copiesInTransit() (n int) {
 // the beacon has named the operations can do without another copy of them. A leaf cannot afford one while that link is open.
 func (q *Quorums) linkForWrite(r *round, v *vote, now time.Duration, out *step.Effects) *overlay.Link {
 	l := q.host.Links.Link(v.conn)
-	if l != nil && (q.host.isLeaf() || r.differsInPlacements(v) && !l.Upload().IsSilent(timing.Retry, now)) {
+	if l != nil && (q.host.pace().NoSpares || r.differsInPlacements(v) && !l.Upload().IsSilent(timing.Retry, now)) {
 		return l
 	}
 	return q.host.Links.Reach(v.beacon, out)

@@ -38,7 +38,7 @@ func (w *distantWires) Send(l *overlay.Link, _ step.Channel, f wire.Frame, _ *st
 // drainingHost is an overlay that has a backlog of writes, but is no leaf.
 type drainingHost struct{ *overlay.Overlay }
 
-func (drainingHost) IsDraining() bool { return true }
+func (drainingHost) Pace() flow.Pace { return flow.Mesh.Pace(true) }
 
 // fillRounds starts as many write rounds as a draining host may have, and lets them wait for 3 s. It returns their operations, and a
 // function that lets more time pass.
@@ -129,7 +129,7 @@ func TestLeafReplacesABeaconThatStoresNothing(t *testing.T) {
 			h, plain, q := client(1)
 			w, durable := &fullDiskWires{slowWires: slowWires{wires: plain, now: time.Second}}, 0
 			inject(w, conn)
-			q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), fullDiskLeaf{forcedLeaf{h.overlay}, w}
+			q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), fullDiskLeaf{newForcedLeaf(h.overlay), w}
 			q.host.Durable = func(uint64, op.ID) { durable++ }
 			for _, b := range []step.Addr{101, 102} {
 				q.spaces[0].stateOf(b).rank = 1000

@@ -58,7 +58,7 @@ func (q *Quorums) unbrokenRun(s *space) int {
 // are allowed, each carries more.
 func (q *Quorums) roundBytes(s *space, now time.Duration) int {
 	bytes := q.host.Uplink.FrameBytes(now)
-	if q.host.isLeaf() { // the rounds must hold most of a backlog, or its end would wait for every copy of its beginning
+	if q.host.pace().NoSpares { // the rounds must hold most of a backlog, or its end would wait for every copy of its beginning
 		backlog := 0
 		for _, p := range s.unsent {
 			backlog += len(p.entry.Op.Bytes)

@@ -44,8 +44,7 @@ type Links interface {
 
 // Leaf is the part of the overlay that takes a node with a slow link out of the mesh.
 type Leaf interface {
-	IsLeaf() bool
-	IsDraining() bool
+	Pace() flow.Pace
 	NoteBacklog()
 	NoteUnstored()
 	NoteStored()
@@ -77,10 +76,12 @@ type Host struct {
 	Withheld func(*op.Operation) bool
 }
 
-func (h *Host) isLeaf() bool { return h.Leaf != nil && h.Leaf.IsLeaf() }
-
-// isSlow reports whether the node cannot afford a needless copy of a write.
-func (h *Host) isSlow() bool { return h.isLeaf() || h.Leaf != nil && h.Leaf.IsDraining() }
+func (h *Host) pace() flow.Pace {
+	if h.Leaf == nil {
+		return flow.Pace{}
+	}
+	return h.Leaf.Pace()
+}
 
 // signedByOwner reports whether an entry may change a placement.
 func (h *Host) signedByOwner(l *journal.Log, e *journal.Entry) bool {

@@ -86,39 +86,43 @@ func (r *Replica) isUnderWay(p *pendingWrite, l *overlay.Link, now time.Duration
 		return false
 	case s.IsInDoubt():
 		return true
-	case !s.IsCarried() && r.overlay.MayBeSlow(): // a repeat costs a slow link more than the wait
-		return now < s.SentAt()+timing.LongestSilence
-	case !s.IsCarried():
-		return now < s.SentAt()+r.cfg.Retry
+	case !s.IsCarried(): // a repeat costs a slow link more than the wait
+		return now < s.SentAt()+max(r.cfg.Retry, r.overlay.Pace().Patience)
 	}
 	return isPaced(l, p.space) || l.AnswersProbes() || now < s.SentAt()+timing.LongestWait
 }
 
-// hasRoom reports whether a link's window allows a request. A new write needs no room on a link that has always kept up.
-func (r *Replica) hasRoom(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
-	isTyped := p.urgency == fresh && !p.isHeld && !r.overlay.MayBeSlow() && !r.overlay.Uplink().IsBlocked(now) // a burst on a link that keeps up
-	if !isTyped && !r.hasSharedRoom(now) {
-		return p.urgency == urgent
+// classOf returns the class of a request for a receipt.
+func (r *Replica) classOf(u urgency) flow.Class {
+	switch isBacklog := len(r.own) > typedWrites; {
+	case u == urgent:
+		return flow.Control
+	case u == fresh && isBacklog:
+		return flow.BurstWrites
+	case u == fresh:
+		return flow.TypedWrites
+	case isBacklog:
+		return flow.BacklogWrites
 	}
-	if !isPaced(l, p.space) || r.overlay.IsLeaf() || l.Upload().HasRoom(now) { // a leaf's own pulls would shrink the link's window
-		return true
-	}
-	keepsUp := !l.Upload().IsLimited(now) && !l.Upload().IsSilent(r.cfg.Retry, now)
-	return p.urgency == urgent || p.urgency == fresh && keepsUp
+	return flow.RetriedWrites
 }
 
-// hasSharedRoom reports whether the window that all links share allows a request. A few typed writes need no room there.
-func (r *Replica) hasSharedRoom(now time.Duration) bool {
-	up := r.overlay.Uplink()
-	if r.overlay.IsLeaf() && up.HasFewReceiptRequests() {
-		return true
+// hasRoom reports whether the windows allow a write's request on a link.
+func (r *Replica) hasRoom(p *pendingWrite, l *overlay.Link, now time.Duration) bool {
+	if !isPaced(l, p.space) {
+		return r.overlay.Uplink().Allows(r.classOf(p.urgency), now)
 	}
-	return len(r.own) <= typedWrites || up.HasRoomForBacklog(r.overlay.MayBeSlow(), now)
+	return l.Upload().Allows(r.classOf(p.urgency), now)
+}
+
+// hasSharedRoom reports whether the window that all links share allows a request for a waiting write.
+func (r *Replica) hasSharedRoom(now time.Duration) bool {
+	return r.overlay.Uplink().Allows(r.classOf(paced), now)
 }
 
 // wanted returns how many neighbours are asked at once. A leaf has no room for spare requests.
 func (r *Replica) wanted() int {
-	if r.overlay.IsLeaf() {
+	if r.overlay.Pace().NoSpares {
 		return r.cfg.Receipts
 	}
 	return r.cfg.Receipts + r.cfg.Spare
@@ -144,7 +148,7 @@ func (r *Replica) isAdvancing(space op.SpaceID, now time.Duration) bool {
 
 // holdIfBlocked queues a write that awaits too few neighbours, if a window may be the reason.
 func (r *Replica) holdIfBlocked(p *pendingWrite, now time.Duration) {
-	lacksRoom := func(l *overlay.Link) bool { return isPaced(l, p.space) && !l.Upload().HasRoom(now) }
+	lacksRoom := func(l *overlay.Link) bool { return isPaced(l, p.space) && l.Upload().IsFull(now) }
 	if p.isHeld || r.countMissing(p, now) <= 0 {
 		return
 	}
@@ -235,7 +239,7 @@ func (r *Replica) countMissing(p *pendingWrite, now time.Duration) int {
 // In the mesh, the oldest held write is always retried. It may wait for a neighbour that stays silent rather than for a window, and
 // all the others wait behind it.
 func (r *Replica) mayWait(p *pendingWrite, now time.Duration) bool {
-	isLinkFull := r.overlay.IsLeaf() || r.isAdvancing(p.space, now) && p != r.held[0]
+	isLinkFull := r.overlay.Pace().NoSpares || r.isAdvancing(p.space, now) && p != r.held[0]
 	return isLinkFull && (p.isHeld || r.countMissing(p, now) <= 0)
 }
 

@@ -16,7 +16,7 @@ import (
 const typedWrites = 2
 
 // hasSlowBacklog reports whether the node is a leaf with a backlog of writes.
-func (r *Replica) hasSlowBacklog() bool { return r.overlay.IsLeaf() && len(r.own) > typedWrites }
+func (r *Replica) hasSlowBacklog() bool { return r.overlay.Pace().NoSpares && len(r.own) > typedWrites }
 
 // sendFirstCopies sends the held writes that no neighbour has or expects. It reports false if some must wait for a window.
 //

@@ -103,7 +103,7 @@ func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now 
 	r.own[e.Op.ID] = p
 	r.awaited++
 	r.waiting = append(r.waiting, p)
-	if r.awaited > 1 && (len(r.held) > 0 || r.overlay.IsLeaf()) {
+	if r.awaited > 1 && (len(r.held) > 0 || r.overlay.Pace().NoSpares) {
 		p.askedAt = now
 		r.hold(p)
 		r.sendHeld(now, out)

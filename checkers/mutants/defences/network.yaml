@@ -130,7 +130,7 @@
   test: TestPollsTakeTurns
 
 - defence: A caret that would wait is dropped.
-  file: node/internal/flow/budget.go
+  file: node/internal/flow/classes.go
   mutants: [link-budget-carets-wait]
   test: TestCaretsPauseForAQueue
 

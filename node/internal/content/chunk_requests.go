@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/internal/wait"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -221,10 +222,14 @@ func (s *Store) hasRoom(d *download, x *source) bool {
 		owed += other.count(func(from *source) bool { return from.Holder == x.Holder })
 	}
 	path := s.pathOf(x)
-	if path != nil && !path.HasRoomForChunk(s.Host.Now()) {
+	if path == nil {
+		return true
+	}
+	reason := path.Wait(flow.ChunkRequests, s.Host.Now())
+	if reason == wait.CallBudget {
 		return false
 	}
-	return path == nil || owed < maxWindow && path.HasSharedRoom(s.Host.Now()) || owed == 0 && s.hasRoomForEachSource(path)
+	return owed < maxWindow && reason == wait.None || owed == 0 && s.hasRoomForEachSource(path)
 }
 
 // hasRoomForEachSource reports whether an idle path may carry a chunk beyond the shared window. Several authors who fill their
@@ -297,7 +302,7 @@ func (s *Store) nextChunk(d *download, x *source) (index int, found bool) {
 		}
 	}
 	now, path := s.Host.Now(), s.pathOf(x)
-	if path == nil || !x.supplied || !path.IsIdle() || s.Host.Downlink().IsSlow(now) {
+	if path == nil || !x.supplied || !path.IsIdle() || !path.Allows(flow.SpareRequests, now) {
 		return 0, false
 	}
 	for _, q := range d.inFlight {

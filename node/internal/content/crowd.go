@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/feature"
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -65,7 +66,7 @@ func (s *Store) yields(f outgoing) bool {
 func (s *Store) askNeighbours(d *download) {
 	now := s.Host.Now()
 	isSupplied := len(d.fetches) > 0 && d.item.held > d.resumed && !d.local()
-	if !isSupplied || now < d.neighboursAt || s.Host.Downlink().IsSlow(now) {
+	if !isSupplied || now < d.neighboursAt || !s.Host.Downlink().Allows(flow.SpareRequests, now) {
 		return
 	}
 	d.neighboursAt = now + neighboursAfter

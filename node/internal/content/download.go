@@ -193,7 +193,7 @@ func (s *Store) probe(d *download, idle time.Duration) {
 		return
 	}
 	now, left := s.Host.Now(), maxUsed
-	isQueued := d.item.held > d.resumed && d.isAwaited() && s.Host.Downlink().IsSlow(now) // further sources would not help
+	isQueued := d.item.held > d.resumed && d.isAwaited() && !s.Host.Downlink().Allows(flow.SpareRequests, now) // further sources would not help
 	if idle >= widenAfter && !isQueued {
 		left = maxProbed
 	} else if slices.ContainsFunc(d.sources, d.usable) {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/internal/wait"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -44,13 +45,11 @@ func (s *Store) hasSoleRecipient(it *item) bool {
 	if it.Pins&own == 0 || len(it.Holders) > 0 || s.Beacon {
 		return false
 	}
-	if s.hasSlowLink() {
+	if s.Host.Uplink().HasBeenSlow(s.Host.Now()) {
 		return it.Claim.size() > ChunkSize
 	}
 	return it.Claim.size() > maxSharedUpload && !it.upload.isOver
 }
-
-func (s *Store) hasSlowLink() bool { return s.Host.Uplink().HasBeenSlow(s.Host.Now()) }
 
 // narrow returns those of an item's recipients that get this round's offer. A host that falls silent is replaced by the next.
 func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
@@ -62,35 +61,83 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 		it.Recipient = u.peer
 		it.dirty = true
 	}
-	switch {
-	case u.peer == 0 && it.Recipient != 0:
-		s.turnTo(it, it.Recipient)
-		u.awaitReturn(now)
-	case u.peer == 0:
-	case u.peer == it.Recipient && s.isCutOff():
-		u.awaitReturn(now)
-	case s.keepsWaiting(u.peer, it):
-		u.wait.Pace(ChunkSize, now)
-	case !s.hasSlowLink():
-		s.watchUplink(it)
+	if s.Host.Uplink().HasBeenSlow(now) {
+		s.keepToOneRecipient(it, peers)
+	} else {
+		s.tryOneRecipient(it, peers)
 	}
 	if !s.hasSoleRecipient(it) {
 		return peers
 	}
-	isFormerBeacon := len(s.beacons(it.log)) > 0 && !slices.Contains(peers, u.peer)
-	if u.peer != 0 && now < u.wait.Deadline() && !isFormerBeacon {
-		return []step.Addr{u.peer}
-	}
-	untried := slices.DeleteFunc(slices.Clone(peers), func(peer step.Addr) bool { return slices.Contains(u.tried, peer) })
-	if len(untried) == 0 && !s.hasSlowLink() {
-		u.isOver = true
-		return peers
-	}
-	if len(untried) == 0 {
-		u.tried, untried = nil, peers
-	}
-	s.turnTo(it, s.bestRecipient(it, untried))
 	return []step.Addr{u.peer}
+}
+
+// keepToOneRecipient gives the peers their turns for as long as it takes. It prefers one that has stored other content of this node,
+// since a host whose disk is full may find that out only after the transfer.
+func (s *Store) keepToOneRecipient(it *item, peers []step.Addr) {
+	u := &it.upload
+	if s.resumeTurn(it) && s.keepsWaiting(u.peer, it) {
+		u.wait.Pace(ChunkSize, s.Host.Now())
+	}
+	if !s.isTurnOver(it, peers) {
+		return
+	}
+	if len(u.untried(peers)) == 0 {
+		u.tried = nil
+	}
+	candidates := u.untried(peers)
+	isProven := func(peer step.Addr) bool {
+		hasStored := slices.ContainsFunc(s.all, func(other *item) bool { return slices.Contains(other.Holders, peer) })
+		return hasStored && s.Host.LinkVersion(peer, it.log) != 0
+	}
+	if i := slices.IndexFunc(candidates, isProven); i >= 0 {
+		candidates = candidates[i:]
+	}
+	s.turnTo(it, s.firstLinked(it, candidates))
+}
+
+// tryOneRecipient gives each peer at most one turn, and only while the uplink has no room for more.
+func (s *Store) tryOneRecipient(it *item, peers []step.Addr) {
+	u := &it.upload
+	isFirstRound := u.peer == 0
+	if s.resumeTurn(it) {
+		s.watchUplink(it)
+	}
+	switch untried := u.untried(peers); {
+	case u.isOver || !s.isTurnOver(it, peers):
+	case len(untried) == 0:
+		u.isOver = true
+	default:
+		s.turnTo(it, s.firstLinked(it, untried))
+	}
+	if isFirstRound {
+		s.Host.ProbeUplink(it.log) // watchUplink needs round trips that no chunk has delayed
+	}
+}
+
+// resumeTurn waits for the former recipient after a reload or an outage. It reports whether a turn is running without such a wait.
+func (s *Store) resumeTurn(it *item) bool {
+	switch u := &it.upload; {
+	case u.peer == 0 && it.Recipient != 0:
+		s.turnTo(it, it.Recipient)
+		u.awaitReturn(s.Host.Now())
+	case u.peer == 0:
+	case u.peer == it.Recipient && s.isCutOff():
+		u.awaitReturn(s.Host.Now())
+	default:
+		return true
+	}
+	return false
+}
+
+func (s *Store) isTurnOver(it *item, peers []step.Addr) bool {
+	u := &it.upload
+	isFormerBeacon := len(s.beacons(it.log)) > 0 && !slices.Contains(peers, u.peer)
+	return u.peer == 0 || s.Host.Now() >= u.wait.Deadline() || isFormerBeacon
+}
+
+func (u *upload) untried(peers []step.Addr) []step.Addr {
+	return slices.DeleteFunc(slices.Clone(peers), func(peer step.Addr) bool { return slices.Contains(u.tried, peer) })
 }
 
 // turnTo makes a peer the sole recipient of an item.
@@ -100,9 +147,6 @@ func (s *Store) turnTo(it *item, peer step.Addr) {
 	u.excuse(s.Host.Now())
 	u.wait = s.Host.Uplink().Expect(timing.Retry, s.Host.Now())
 	u.tried = addPeer(u.tried, peer)
-	if len(u.tried) == 1 && !s.hasSlowLink() {
-		s.Host.ProbeUplink(it.log) // watchUplink needs round trips that no chunk has delayed
-	}
 }
 
 // isCutOff reports whether the node hears no peer at all. The silence of one then says nothing about it.
@@ -131,23 +175,16 @@ func (u *upload) onDeclined() {
 	u.wasAway = false
 }
 
-// bestRecipient returns the first of some peers that has a link. It prefers one that has stored other content of this node, since
-// a host whose disk is full may find that out only after the transfer.
-func (s *Store) bestRecipient(it *item, peers []step.Addr) step.Addr {
+// firstLinked returns the first of some peers that has a link, or else the first.
+func (s *Store) firstLinked(it *item, peers []step.Addr) step.Addr {
 	isLinked := func(peer step.Addr) bool { return s.Host.LinkVersion(peer, it.log) != 0 }
-	isProven := func(peer step.Addr) bool {
-		return isLinked(peer) && slices.ContainsFunc(s.all, func(other *item) bool { return slices.Contains(other.Holders, peer) })
-	}
-	if i := slices.IndexFunc(peers, isProven); i >= 0 && s.hasSlowLink() {
-		return peers[i]
-	}
 	return peers[max(slices.IndexFunc(peers, isLinked), 0)]
 }
 
 // handOverDelay returns how long the offers of content wait after its first receipt. Beacons pass content on by themselves, and
 // that spares a slow link.
 func (s *Store) handOverDelay(it *item) time.Duration {
-	if len(s.beacons(it.log)) > 0 && s.hasSlowLink() {
+	if len(s.beacons(it.log)) > 0 && s.Host.Uplink().HasBeenSlow(s.Host.Now()) {
 		return timing.CatchUp
 	}
 	return 0
@@ -161,11 +198,8 @@ func (s *Store) keepsWaiting(peer step.Addr, it *item) bool {
 	}
 	uplink, now := s.Host.Uplink(), s.Host.Now()
 	isQueued := func(f outgoing) bool { return f.peer == peer && f.isBlock() }
-	isBusy := uplink.IsReserved(now) || uplink.HasBeenSlow(now) && uplink.IsCongested(now)
-	if isBusy && now < it.upload.excusedUntil {
-		return true
-	}
-	return (isBusy || uplink.HasBeenSlow(now)) && slices.ContainsFunc(s.outbox, isQueued)
+	isBusy := uplink.IsReserved(now) || uplink.IsCongested(now)
+	return isBusy && now < it.upload.excusedUntil || slices.ContainsFunc(s.outbox, isQueued)
 }
 
 // watchUplink ends the offers to a single host if the uplink has room for more. That host may be slow, or trickle on purpose.
@@ -203,7 +237,7 @@ func (s *Store) hadSpareUplink(it *item) bool {
 	if !uplink.WasIdleSince(u.probedAt) || uplink.IsCongested(now) {
 		return false
 	}
-	if path := s.Host.Upload(u.peer); path != nil && !path.HasRoomForChunk(now) { // the room that is left belongs to a call
+	if path := s.Host.Upload(u.peer); path != nil && path.Wait(flow.Chunks, now) == wait.CallBudget { // the room that is left belongs to a call
 		return false
 	}
 	chunks := s.served - u.servedAt

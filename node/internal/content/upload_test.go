@@ -37,7 +37,7 @@ func firstTurn(t *testing.T, limit time.Duration, respond func(*Store, *item)) t
 	h := &slowHost{now: time.Second}
 	h.wait()
 	s := &Store{Config: Config{Host: h}}
-	if !s.hasSlowLink() || !h.uplink.IsReserved(h.now) {
+	if !h.uplink.HasBeenSlow(h.now) || !h.uplink.IsReserved(h.now) {
 		t.Fatal("the uplink does not count as slow and busy")
 	}
 	it := s.open(nil, op.ID{1})

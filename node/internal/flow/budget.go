@@ -1,23 +1,13 @@
 package flow
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 )
 
-// The budget of a link says which traffic may use it now. All spaces share it.
-//
-// A node cannot reorder what it has sent: the queue before a slow link serves all connections in the order of arrival, and that of
-// a downlink is not even on the sender's host. So one class goes first only if the later ones keep that queue short:
-//
-//  1. Voice never waits.
-//  2. Rights and operations keep to the windows of their paths.
-//  3. Polls without news get a fixed share, however many spaces a connection has: IsPollDue.
-//  4. Files get what is left (files.go). During a call they may queue only for callQueue: HasRoomForChunk.
-//  5. Carets use only a path without a queue: HasRoomForCaret.
+// Calls and carets need a far shorter queue than the windows keep. This file measures what their gates in classes.go need.
 
 const (
 	// callQueue is the queue that files may add to a call, beyond one chunk. It is the margin of a listener's jitter buffer. It
@@ -84,7 +74,7 @@ func (b *linkBudget) measureFiles(rate int64, now time.Duration) {
 	}
 }
 
-// HasRoomForChunk reports whether a call leaves room for another chunk on the path. The chunks on all paths share one window: what
+// fitsBesideCall reports whether a call leaves room for another chunk on the path. The chunks on all paths share one window: what
 // the link carries in a round trip and callQueue. It always allows one.
 //
 // The window follows the highest recent rate, and not the latest. Otherwise each retransmission, and each slow peer, would shrink it
@@ -92,7 +82,7 @@ func (b *linkBudget) measureFiles(rate int64, now time.Duration) {
 //
 // A new connection needs up to three round trips for a chunk, and speeds up only while more data waits. So the window allows for
 // three until the rate stops growing. With one, a long, fast path would never get beyond a single chunk.
-func (p *Path) HasRoomForChunk(now time.Duration) bool {
+func (p *Path) fitsBesideCall(now time.Duration) bool {
 	a := p.access
 	if !a.budget.hasCall {
 		return true
@@ -110,12 +100,6 @@ func (p *Path) HasRoomForChunk(now time.Duration) bool {
 		allowed += 2 * p.leastDelay
 	}
 	return underWay <= smallBytes || transferTime(underWay, max(a.budget.fileRate, MinRate)) < allowed
-}
-
-// HasRoomForCaret reports whether a caret would pass the path without waiting. The caller must send a probe behind each, unless one
-// is under way.
-func (p *Path) HasRoomForCaret(now time.Duration) bool {
-	return p.answersWithin(cmp.Or(p.leastDelay, PromptDelay), caretQueue, now)
 }
 
 // answersWithin reports whether recent probes take less than a round trip and a queue. Other requests do not count, since their

@@ -16,7 +16,7 @@ func TestChunksYieldToACall(t *testing.T) {
 		var queue time.Duration
 		chunks := int64(0)
 		for l.now < 20*time.Second {
-			for p.HasRoomForChunk(l.now) && len(l.due) < 100 {
+			for p.Allows(Chunks, l.now) && len(l.due) < 100 {
 				l.free = max(l.free, l.now) + transferTime(chunk, rate)
 				l.due = append(l.due, dueAnswer{p, l.free + l.roundTrip})
 				p.Send(Key{Kind: Block}, chunk, l.now)
@@ -40,7 +40,7 @@ func TestDeadPeerLeavesRoomForChunks(t *testing.T) {
 	a.SetCall(true)
 	dead, other := NewPath(&a, 1), NewPath(&a, 2)
 	dead.Send(Key{Kind: Block}, chunk, 0)
-	if early, late := other.HasRoomForChunk(time.Second), other.HasRoomForChunk(base); early || !late {
+	if early, late := other.Allows(Chunks, time.Second), other.Allows(Chunks, base); early || !late {
 		t.Errorf("room before and after the timeout (want false and true, got %v and %v)", early, late)
 	}
 }
@@ -60,12 +60,12 @@ func TestCaretsPauseForAQueue(t *testing.T) {
 		for _, delay := range c.delays {
 			p.Send(Key{Kind: Probe}, 0, now)
 			now += delay
-			if got, want := p.HasRoomForCaret(now), delay == prompt; got != want {
+			if got, want := p.Allows(Carets, now), delay == prompt; got != want {
 				t.Errorf("%s: room while a probe has waited for %v (want %v, got %v)", name, delay, want, got)
 			}
 			p.Answer(Key{Kind: Probe}, now)
 		}
-		if pauses := !p.HasRoomForCaret(now + time.Second); pauses != c.pauses || !p.HasRoomForCaret(now+10*time.Second) {
+		if pauses := !p.Allows(Carets, now+time.Second); pauses != c.pauses || !p.Allows(Carets, now+10*time.Second) {
 			t.Errorf("%s: a pause that ends within 10 s (want %v, got a pause: %v)", name, c.pauses, pauses)
 		}
 	}

@@ -14,7 +14,7 @@ const (
 // sendPacks sends packs on a path for a time, as its windows allow. It returns the bytes of the last round trip.
 func (l *line) sendPacks(p *Path, length time.Duration) (bytes int) {
 	for end := l.now + length; l.now < end; l.answerNext() {
-		for p.IsIdle() || p.HasRoomForPack(l.now) {
+		for p.IsIdle() || p.Allows(Packs, l.now) {
 			l.send(p, pack)
 		}
 		bytes = len(l.due) * pack

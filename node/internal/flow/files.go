@@ -35,31 +35,35 @@ func (a *Access) Reserve(now time.Duration) {
 // IsReserved reports whether operations have just had to wait for the link.
 func (a *Access) IsReserved(now time.Duration) bool { return now < a.files.reservedUntil }
 
-// TakeChunk reports whether a chunk of a file may be pushed now.
-func (p *Path) TakeChunk(bytes int, now time.Duration) bool {
+func (f *fileShare) isTaken(now time.Duration) bool {
+	return f.holder != nil && now < f.lastSend+turnPause && now < f.turnSince+longestTurn
+}
+
+func (a *Access) takesTurns(now time.Duration) bool { return a.IsCongested(now) && a.limit < turnRate }
+
+// hasTurn reports whether no other path has the link to itself.
+func (p *Path) hasTurn(now time.Duration) bool {
+	f := &p.access.files
+	return !f.isTaken(now) || f.holder == p || !p.access.takesTurns(now) || now >= max(f.turnSince, f.brokenAt)+turnBreak
+}
+
+// NoteChunk records that a chunk of a file uses the path, which must allow Chunks.
+func (p *Path) NoteChunk(bytes int, now time.Duration) {
 	a, f := p.access, &p.access.files
-	if !p.HasRoomForChunk(now) || p.IsBackedUp(now) || a.IsReserved(now) && now < f.shareAt {
-		return false
-	}
-	isTaken := f.holder != nil && now < f.lastSend+turnPause && now < f.turnSince+longestTurn
 	switch {
-	case !isTaken:
+	case !f.isTaken(now):
 		f.holder, f.turnSince, f.lastSend = p, now, now
 	case f.holder == p:
 		f.lastSend = now
-	case !a.IsCongested(now) || a.limit >= turnRate:
-	case now < max(f.turnSince, f.brokenAt)+turnBreak:
-		return false
-	default:
+	case a.takesTurns(now):
 		f.brokenAt = now
 	}
 	if a.hasLimit(now) { // the limit is a peak, which a leaf's windows may not reach
 		f.shareAt = now + leastShare*transferTime(bytes, min(a.limit, max(a.rate, 2*MinRate)))
 	}
-	return true
 }
 
-// IsFilledWithoutTurns reports whether a slow link, which is too fast for the turns of TakeChunk, is expected to stay busy until the
+// IsFilledWithoutTurns reports whether a slow link, which is too fast for turns, is expected to stay busy until the
 // caller next tries to send. A chunk that is held back then wastes none of it.
 func (a *Access) IsFilledWithoutTurns(now time.Duration) bool {
 	const nextTry = 50 * time.Millisecond

@@ -5,6 +5,14 @@ import (
 	"time"
 )
 
+func takeChunk(p *Path, now time.Duration) bool {
+	isAllowed := p.Allows(Chunks, now)
+	if isAllowed {
+		p.NoteChunk(chunk, now)
+	}
+	return isAllowed
+}
+
 func TestFilesKeepAShareOfAReservedLink(t *testing.T) {
 	l := &line{rate: 8_000, roundTrip: 20 * time.Millisecond}
 	paths := l.paths(4)
@@ -17,7 +25,7 @@ func TestFilesKeepAShareOfAReservedLink(t *testing.T) {
 	for range seconds {
 		l.now += time.Second
 		l.Reserve(l.now)
-		if paths[0].TakeChunk(chunk, l.now) {
+		if takeChunk(paths[0], l.now) {
 			chunks++
 		}
 	}
@@ -34,13 +42,13 @@ func TestWaitingPeerGetsAChunkDuringATurn(t *testing.T) {
 		l.answerNext()
 	}
 	var chunks [2]int
-	if !paths[0].TakeChunk(chunk, l.now) {
+	if !takeChunk(paths[0], l.now) {
 		t.Fatal("an idle link takes no chunk")
 	}
 	l.PushBlind(chunk, l.now)
 	for end := l.now + longestTurn - time.Second; l.now < end; l.now += 50 * time.Millisecond {
 		for _, i := range []int{1, 0} { // the older request is first in the outbox
-			if paths[i].TakeChunk(chunk, l.now) {
+			if takeChunk(paths[i], l.now) {
 				l.PushBlind(chunk, l.now)
 				chunks[i]++
 			}

@@ -9,7 +9,7 @@
 //   - An overdue request may go to another peer, and its late answer still counts. It is not repeated on the same connection
 //     while that still carries it, which is until a later request has been answered there.
 //   - A Path has a window, which keeps the queue before the slowest link at about a second. Pushes on all paths
-//     also share one.
+//     also share one. Which of them holds back which traffic is decided in one place, the table in classes.go.
 //
 // Timeouts depend on what the node's own link has shown with all peers, and not on the one that is awaited. A peer that trickles
 // earns time only at MinRate.
@@ -58,6 +58,7 @@ type Access struct {
 	delivered int64   // bytes of the requests that have passed their paths
 	busy      []*Path // includes all with requests under way
 	budget    linkBudget
+	mode      Mode
 
 	delay, delayAt time.Duration // of small requests, and when that was measured
 	rate           int64         // in bytes per second; 0 if it has not been measured
@@ -127,6 +128,14 @@ func (a *Access) timeout(base time.Duration, bytes int, now time.Duration) time.
 	return max(base, min(2*expected, timing.LongestSilence))
 }
 
+// assert panics if an invariant is broken. Only a bug of this node can do that: a peer chooses which request it answers and when, but
+// no position in a queue.
+func assert(holds bool, invariant string) {
+	if !holds {
+		panic("flow: " + invariant)
+	}
+}
+
 // SlowestTransfer returns how long some bytes take at MinRate.
 func SlowestTransfer(bytes int) time.Duration { return transferTime(bytes, MinRate) }
 
@@ -162,6 +171,7 @@ func (a *Access) onAnswer(r *Request, x answer) {
 	if r.sharedEnd > a.passed {
 		a.passed, a.passedAt = r.sharedEnd, x.at
 	}
+	assert(a.passed <= a.sent && a.delivered <= a.sent, "a link passes no more than it was given")
 	a.correctForecast(r, x)
 }
 

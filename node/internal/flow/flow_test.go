@@ -45,7 +45,7 @@ func (l *line) transfer(paths []*Path, frame int, length time.Duration) (used fl
 	answers := 0
 	for l.now < length {
 		for _, p := range paths {
-			for p.HasSharedRoom(l.now) {
+			for p.Allows(ChunkRequests, l.now) {
 				l.send(p, frame)
 			}
 		}
@@ -180,8 +180,8 @@ func TestPushedBytesAreProbedRarelyOnAFastLink(t *testing.T) {
 			l.answerNext()
 		}
 	}
-	if probes < 5 || probes > 20 || p.IsBackedUp(l.now) {
-		t.Errorf("%d probes in 10 s, want one or two a second; backed up: %v", probes, p.IsBackedUp(l.now))
+	if probes < 5 || probes > 20 || !p.Allows(Chunks, l.now) {
+		t.Errorf("%d probes in 10 s, want one or two a second; backed up: %v", probes, !p.Allows(Chunks, l.now))
 	}
 }
 
@@ -197,11 +197,11 @@ func TestQueueOfALinkThatWasSlowIsPredicted(t *testing.T) {
 		t.Fatal("an idle link is congested")
 	}
 	l.send(paths[0], 2*chunk)
-	if !l.IsCongested(l.now) || !paths[1].IsBackedUp(l.now) {
+	if !l.IsCongested(l.now) || paths[1].Allows(Chunks, l.now) {
 		t.Error("4 s of data do not hold up the other paths before any answer has come")
 	}
 	l.answerNext()
-	if paths[1].IsBackedUp(l.now) {
+	if !paths[1].Allows(Chunks, l.now) {
 		t.Error("the link is still backed up after the answer")
 	}
 }
@@ -248,7 +248,7 @@ func TestSmallRequestsShareARoundTripAfterAFalseAnswer(t *testing.T) {
 	p.Send(Key{}, 0, l.now)
 	p.Answer(Key{}, l.now) // by the peer's own probe
 	for round := range 10 {
-		for p.HasRoom(l.now) {
+		for p.Allows(Rounds, l.now) {
 			l.send(p, small)
 		}
 		if got, want := len(l.due), 6; got < want {

@@ -36,8 +36,8 @@ func (p *pushed) take(now time.Duration) int {
 	return bytes
 }
 
-// RoomForPushes returns the bytes that may be pushed before the next answer.
-func (p *Path) RoomForPushes(now time.Duration) int {
+// PushBytes returns the bytes that may be pushed before the next answer.
+func (p *Path) PushBytes(now time.Duration) int {
 	if p.access.IsBlocked(now) {
 		return 0
 	}

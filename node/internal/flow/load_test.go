@@ -12,9 +12,9 @@ func TestPushRoomFillsALinkWithAShortQueue(t *testing.T) {
 		l := &line{rate: rate, roundTrip: 200 * time.Millisecond, now: time.Second}
 		p, frames, queue := l.paths(1)[0], 0, time.Duration(0)
 		for l.now < time.Minute {
-			for ; p.RoomForPushes(l.now) > 0; frames++ {
+			for ; p.PushBytes(l.now) > 0; frames++ {
 				l.free = max(l.free, l.now) + transferTime(frame, l.rate)
-				if p.Push(frame, l.now) || p.RoomForPushes(l.now) <= 0 {
+				if p.Push(frame, l.now) || p.PushBytes(l.now) <= 0 {
 					l.send(p, 0)
 				}
 			}
@@ -43,24 +43,25 @@ func TestSmallPushesOnManyPathsAreProbed(t *testing.T) {
 
 func TestWritesOfALeafShareAWindow(t *testing.T) {
 	l := &line{rate: 8_000, roundTrip: 200 * time.Millisecond, now: time.Second}
+	l.SetMode(Suspect)
 	paths := l.paths(2)
 	for _, p := range paths {
-		if !l.HasRoomForBacklog(true, l.now) {
+		if !l.Allows(BacklogWrites, l.now) {
 			t.Fatal("no room before the window is full")
 		}
 		l.send(p, initialWindow/4)
 	}
-	if l.HasRoomForBacklog(true, l.now) {
+	if l.Allows(BacklogWrites, l.now) {
 		t.Error("room although two paths have filled the window")
 	}
 	l.answerNext()
-	if !l.HasRoomForBacklog(true, l.now) {
+	if !l.Allows(BacklogWrites, l.now) {
 		t.Error("no room after an answer")
 	}
 }
 
 func TestDeadConnectionDoesNotHoldWritesToBeacons(t *testing.T) {
-	a, now := &Access{}, time.Second
+	a, now := &Access{mode: Leaf}, time.Second
 	dead, live := NewPath(a, 1), NewPath(a, 2)
 	carry := func(bytes int) {
 		live.Send(Key{}, bytes, now)
@@ -71,15 +72,15 @@ func TestDeadConnectionDoesNotHoldWritesToBeacons(t *testing.T) {
 	dead.Send(Key{}, SlowWindow, now)
 	now += 4 * time.Second
 	carry(smallBytes)
-	if a.HasRoomForBeacons(now) {
+	if a.Allows(Rounds, now) {
 		t.Error("room although only a small request has overtaken the silent path")
 	}
 	carry(SlowWindow)
-	if !a.HasRoomForBeacons(now) {
+	if !a.Allows(Rounds, now) {
 		t.Error("no room although a whole window has overtaken the silent path")
 	}
 	live.Send(Key{}, SlowWindow, now)
-	if a.HasRoomForBeacons(now) {
+	if a.Allows(Rounds, now) {
 		t.Error("room although the other path has filled the window")
 	}
 }
@@ -96,7 +97,7 @@ func TestSteadyPushesNeverWaitOnAFastLink(t *testing.T) {
 			p.Answer(Key{}, now)
 		}
 		for i, p := range paths {
-			if p.RoomForPushes(now) <= 0 {
+			if p.PushBytes(now) <= 0 {
 				t.Fatalf("path %d has no room at %v", i, now)
 			}
 			if p.Push(frame, now) || now == time.Second { // the first stands for any recent request

@@ -9,11 +9,12 @@ import (
 )
 
 const (
-	queueTarget   = time.Second // the delay that a full window adds to the fastest answer
-	initialWindow = 32 << 10    // of all paths together that have met no queue
-	maxWindow     = 4 << 20
-	maxGrowth     = 16   // of a window with one answer
-	maxPending    = 4096 // requests of one path whose answers are recognized
+	queueTarget     = time.Second // the delay that a full window adds to the fastest answer
+	initialWindow   = 32 << 10    // of all paths together that have met no queue
+	maxWindow       = 4 << 20
+	leastPackWindow = 20 << 10
+	maxGrowth       = 16   // of a window with one answer
+	maxPending      = 4096 // requests of one path whose answers are recognized
 )
 
 // Kind tells apart the requests of the layers that share a path.
@@ -116,6 +117,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	} else {
 		p.pending = p.pending[i+1:]
 	}
+	assert(p.proven <= p.passed && p.passed < r.end && r.end <= p.sent, "a pending request lies between what has passed and what was sent")
 	p.access.delivered += r.end - p.passed
 	p.passed, p.proven, p.passedAt, p.reachedAt = r.end, r.end, now, r.sentAt
 
@@ -136,6 +138,7 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	if key.Kind == Pack {
 		p.fitWindowToBurst(&r, delay, least, now)
 	}
+	assert(p.window <= maxWindow, "a window is bounded")
 	p.updateBudget(&r, delay, now)
 	excess := max(delay-least-p.rampTime(&r), 0)
 	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: excess, isFirst: isFirst, knowsDistance: knowsDistance})
@@ -197,48 +200,33 @@ func (p *Path) fitWindow(ahead int, delay, least time.Duration) {
 	}
 }
 
-// HasRoom reports whether the window allows another request. It always allows one, since only an answer can widen the window.
+// IsFull reports whether the window allows no further request. It always allows one, since only an answer can widen the window.
 // Until a queue has shown, the paths share initialWindow: with one each, a node's first requests would fill a slow link many times over.
 //
 // The window does not apply while the whole link has less than bulkBytes under way, which cannot hold up even the slowest. It may be far
 // too small: a peer's probe that crosses the node's own looks like a fast answer, and after that the path's distance looks like a queue.
-func (p *Path) HasRoom(now time.Duration) bool {
+func (p *Path) IsFull(now time.Duration) bool {
 	if p.inFlight() == 0 || p.inFlight() < p.window {
-		return true
+		return false
 	}
 	underWay := max(p.inFlight(), p.access.inFlight())
-	return underWay < bulkBytes || !p.IsLimited(now) && underWay < initialWindow
+	return underWay >= bulkBytes && (p.isLimited(now) || underWay >= initialWindow)
 }
 
-// HasRoomForPack is HasRoom for a transfer that has the peer's link to itself. Retransmissions look like a queue, and would shrink
-// the window until the connection is idle between two frames.
-func (p *Path) HasRoomForPack(now time.Duration) bool {
-	return p.HasOwnRoomForPack(now) && p.access.HasRoomForBacklog(false, now)
-}
-
-// HasOwnRoomForPack is HasRoomForPack without the window that all paths share.
-func (p *Path) HasOwnRoomForPack(now time.Duration) bool {
-	const leastInFlight = 20 << 10
-	return p.HasRoom(now) || p.inFlight() < leastInFlight
-}
-
-// HasSharedRoom is HasRoom for a caller that could use any of several paths. On a slow link, they all share one window. An idle
-// path still gets a request if it has been quick, and otherwise now and then. The answer shows whether the link really is
-// what holds up the others.
-func (p *Path) HasSharedRoom(now time.Duration) bool {
+// fitsFairWindow reports whether there is room for a caller that could use any of several paths. On a slow link, they all share one
+// window. An idle path still gets a request if it has been quick, and otherwise now and then. The answer shows whether the link really
+// is what holds up the others.
+func (p *Path) fitsFairWindow(now time.Duration) bool {
 	const idleDelays = 4
 	isDueATurn := p.IsIdle() && (p.lastDelay < queueTarget || now >= p.passedAt+idleDelays*p.lastDelay)
 	if !p.access.IsSlow(now) || isDueATurn {
-		return p.HasRoom(now)
+		return !p.IsFull(now)
 	}
-	return p.HasRoom(now) && p.access.awaited(timing.Retry, now) <= p.window
+	return !p.IsFull(now) && p.access.awaited(timing.Retry, now) <= p.window
 }
 
-// IsBackedUp reports whether the link is expected to be busy for long. Data that can wait then does, even on an idle path.
-func (p *Path) IsBackedUp(now time.Duration) bool { return p.access.backlog(now) > 2*queueTarget }
-
-// IsLimited reports whether the path, or the link that it shares, has been found to queue requests.
-func (p *Path) IsLimited(now time.Duration) bool { return p.hasQueued || p.access.IsSlow(now) }
+// isLimited reports whether the path, or the link that it shares, has been found to queue requests.
+func (p *Path) isLimited(now time.Duration) bool { return p.hasQueued || p.access.IsSlow(now) }
 
 // IsIdle reports whether the path has no request under way.
 func (p *Path) IsIdle() bool { return p.inFlight() == 0 }

@@ -52,21 +52,18 @@ func (w *sharedWindow) proven() int {
 	return SlowWindow
 }
 
-// HasRoomForBacklog reports whether another write of a backlog may be sent on any path. On a link that may be slow the window is
-// fixed, and small enough that the node's requests for operations do not wait behind it for long.
-func (a *Access) HasRoomForBacklog(mayBeSlow bool, now time.Duration) bool {
-	if mayBeSlow {
-		return a.awaited(timing.LongestSilence, now) < SlowWindow
-	}
-	return a.awaited(timing.Retry, now) < a.window.proven() && !a.IsBlocked(now)
+// fitsSlowWindow reports whether a link that may be slow has room for another write. Its window is fixed, and small enough that the
+// node's requests for operations do not wait behind it for long.
+func (a *Access) fitsSlowWindow(now time.Duration) bool {
+	return a.awaited(timing.LongestSilence, now) < SlowWindow
 }
 
-// HasFewReceiptRequests reports whether so few requests for receipts are under way that a leaf may send another, whatever its window holds.
+// hasFewReceiptRequests reports whether so few requests for receipts are under way that a leaf may send another, whatever its window holds.
 //
 // One large operation fills SlowWindow. If that is a pack, the next one follows its answer at once, so a peer's pull would keep the
 // writes out until it has copied them all. If it is a request, the uplink would be idle while the receipt waits in the downlink's
 // queue. That can hold a frame from each of two peers, so it takes three requests to keep the uplink busy.
-func (a *Access) HasFewReceiptRequests() bool {
+func (a *Access) hasFewReceiptRequests() bool {
 	const enough, mostBytes = 3, 4 * SlowWindow
 	requests, bytes := 0, 0
 	for _, p := range a.busy {
@@ -85,9 +82,9 @@ func (a *Access) HasFewReceiptRequests() bool {
 	return true
 }
 
-// HasRoomForBeacons is HasRoomForBacklog for a leaf's writes to beacons, which are due within one round. A connection whose peer has
+// fitsBeaconWindow is fitsSlowWindow for a leaf's writes to beacons, which are due within one round. A connection whose peer has
 // crashed would hold the window for longer than that, so it leaves out the paths that the others have overtaken.
-func (a *Access) HasRoomForBeacons(now time.Duration) bool {
+func (a *Access) fitsBeaconWindow(now time.Duration) bool {
 	bytes := 0
 	for _, p := range a.busy {
 		if len(p.pending) > 0 && !p.IsSilent(timing.LongestSilence, now) && !p.isOvertaken(now) {
@@ -149,6 +146,7 @@ func (w *sharedWindow) confirm(r *Request, x answer) {
 	if r.mark.end <= w.confirmed {
 		return
 	}
+	assert(r.mark.end <= w.covered && w.covered <= w.sent, "an answer confirms only bytes that a request covers")
 	w.confirmed, w.since, w.requestedAt = r.mark.end, r.sentAt, 0
 	if w.covered > w.confirmed {
 		w.requestedAt = x.at - w.least

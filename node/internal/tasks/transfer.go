@@ -81,7 +81,7 @@ func (ts *Tasks) pull(d *download, conn step.Conn, id uint64, request func(offse
 	for d.requested = max(d.requested, arrived); d.requested < min(d.size, arrived+window); d.requested += chunkSize {
 		if l != nil {
 			path := l.Download()
-			if d.requested > arrived && path.IsLimited(now) && !path.HasSharedRoom(now) {
+			if d.requested > arrived && !path.Allows(flow.Inputs, now) {
 				return
 			}
 			path.Send(attemptKey(id), int(min(chunkSize, d.size-d.requested)), now)

@@ -124,7 +124,7 @@ func table() [reasons]entry {
 		SharedWindow:    {"shared-window", step.AwaitsRoom, "internal/flow/shared_window.go", "holds it back from {peer}, since the window that all its connections share is full"},
 		PushWindow:      {"push-window", step.AwaitsRoom, "internal/flow/load.go", "holds it back from {peer} until earlier pushes are confirmed"},
 		CallBudget:      {"call-budget", step.AwaitsRoom, "internal/flow/budget.go", "holds back chunks for {peer}, to leave room for a call"},
-		LinkBacklog:     {"link-backlog", step.AwaitsRoom, "internal/flow/path.go", "holds back chunks for {peer}, since it expects its uplink to stay busy"},
+		LinkBacklog:     {"link-backlog", step.AwaitsRoom, "internal/flow/classes.go", "holds back chunks for {peer}, since it expects its uplink to stay busy"},
 		OperationsFirst: {"operations-first", step.AwaitsRoom, "internal/flow/files.go", "holds back chunks for {peer}, since operations go first on its slow uplink"},
 		FileTurn:        {"file-turn", step.AwaitsRoom, "internal/flow/files.go", "holds back chunks for {peer}, since another peer has the turn on its slow uplink"},
 

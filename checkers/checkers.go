@@ -1,6 +1,3 @@
-// Package checkers verifies runs: convergence, authorization, compute, delivery, durability and the network protocols.
-// Checkers know the scenario's ground truth and see every event. They decode operations themselves, re-derive what nodes
-// claim, and must not import the code that they check. Each family of checkers is a package under internal.
 package checkers
 
 //go:generate go test -run PropertyTables -update-docs

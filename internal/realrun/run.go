@@ -1,5 +1,3 @@
-// Package realrun merges the recordings of real tabs and beacons into one run, which checkers and tools then read as they read
-// a simulated one.
 package realrun
 
 import (

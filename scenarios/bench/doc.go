@@ -142,4 +142,33 @@
 //     for information, and on another machine they are left out.
 //   - If --save and --compare name one file, the baseline is replaced only when the command exits 0. To accept slower
 //     figures, give --save alone.
+//
+// # The options of bench gpu
+//
+//   - --device: "webgpu" is the adapter that --adapter names, or else the first. Without the flag, the reference and other
+//     libraries are timed too.
+//   - "--device onnx-webgpu": ONNX Runtime's WebGPU provider, which runs the models, and whose MatMul is a peer of
+//     matmul.f32, timed from host memory to host memory in a session made beforehand. On a hardware adapter, both are timed
+//     without the flag, and the models also with "webgpu". Alone, it is timed beside "cpu".
+//   - --size: Up to 64 sizes, in numbers of an input or messages for chat.classify. Each is lowered to a kernel's limit, at
+//     most 2,097,152. Matrices are square, and vectors have up to 384 elements.
+//   - --shape: Products of m×k by k×n, as in 32x768x3072, within a device's limits. If --kernel names cosine.topk, the
+//     numbers are its n, dim and k. Without --size, there are no other jobs.
+//   - --browser: Uses Chromium or Chrome from PATH or LGOS_CHROMIUM, with its software adapter if it offers no GPU.
+//   - --save-profile: Saves the first --device, or else the browser. The default sizes are the powers of eight.
+//
+// A job with an operand has a second row, such as webgpu-kept, in which the GPU already holds the operand. Every output is
+// compared with the reference's. A product of over 2³⁰ multiply-adds is compared with the CPU device's, and up to 48 rows
+// by 48 columns of it with the reference's. If an output differs, the command writes its table and exits 1.
+//
+// The browser times the upload, the passes and reading the result. Lowering the job and the "cpu" are timed natively. A tab
+// does both in WebAssembly, so a browser's profile is optimistic. It has no times for models.
+//
+// Without timestamps, each phase of a WebGPU job is submitted alone and waited for. A browser does that for the upload and
+// the readback. The GPU's timestamps are calibrated against the host's clock.
+//
+// # The conformance of texts
+//
+// "bench crdt --conformance FILE" checks that concurrent histories end in their recorded text, or exits 1. It orders
+// insertions at one place by "agent" (numbers, then names), then seqStart.
 package bench

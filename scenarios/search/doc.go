@@ -141,4 +141,20 @@
 // Each seed and shard has one file reach-….json with its last 20,000 runs, and the newest 30 files stay. A second search
 // with the same seed continues after those runs. A file has only recipes, and each suggested run is made again, so a stale
 // corpus only costs time. A damaged file is ignored with a note, and one of a later generator or another --nodes silently.
+//
+// # A sweep's history and workers
+//
+// The first 20 findings of each kind keep a folder under --out. Every run has a row in sweeps.sqlite, whose tables
+// scenarios/search/history_sqlite.go documents. Another binary, seed, generator, theme, scenario, data file, compiled node,
+// setting, size, --strict, --max-mem, --fresh or --ahead starts a new sweep in the same file. A sweep with external nodes,
+// extensions or an "embedding" always starts again, and refuses --resume, because it cannot know what they depend on. A
+// data file that changes during a sweep, or differs at a worker, ends it with an error. A sweep with --directed or --corpus
+// keeps no history and uses no workers.
+//
+// The result does not depend on the workers, since the sweep chooses each run from earlier results in order. Another worker
+// repeats a dead worker's run, and a run that kills three processes is "unknown". After a network cut, workers and the
+// sweep retry for up to 10 minutes. Workers end with the sweep. The plans and records of findings also stay in the server's
+// object store for 30 days.
+//
+// In a NATS account that requires stream sizes, a sweep reserves up to 400 MiB, or a quarter of the account's storage.
 package search

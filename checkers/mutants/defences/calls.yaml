@@ -1,5 +1,5 @@
 # The defences of Messenger's sound and captions.
-# docs/contributing/testing.md describes the keys.
+# "go doc ./internal/repotest/mutantcheck" describes the keys.
 
 - defence: The jitter buffer waits for a frame that another has overtaken.
   file: node/internal/apps/messenger/jitter_buffer.go

@@ -1,5 +1,5 @@
 # The defences of the voters on checkpoints.
-# docs/contributing/testing.md describes the keys.
+# "go doc ./internal/repotest/mutantcheck" describes the keys.
 
 - defence: A vote is sent only once it is on the disk.
   file: node/internal/voting/voter.go

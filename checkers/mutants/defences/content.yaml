@@ -1,5 +1,5 @@
 # The defences of the store of files, attachments and images.
-# docs/contributing/testing.md describes the keys.
+# "go doc ./internal/repotest/mutantcheck" describes the keys.
 
 - defence: Content is encrypted before it reaches a disk or a frame.
   file: node/internal/content/ref.go

@@ -1,5 +1,5 @@
 # The defences of disk format 2, its migration and the rollback window.
-# docs/contributing/testing.md describes the keys.
+# "go doc ./internal/repotest/mutantcheck" describes the keys.
 
 - defence: A record that has been migrated is not copied again.
   file: node/journal/internal/layout/layout.go

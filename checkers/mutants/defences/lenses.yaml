@@ -1,4 +1,4 @@
-# The defences of the lenses. docs/contributing/testing.md describes the keys.
+# The defences of the lenses. "go doc ./internal/repotest/mutantcheck" describes the keys.
 
 - defence: An invalidated edit is taken out of a merged text.
   file: node/graph/lens.go

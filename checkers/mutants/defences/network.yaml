@@ -1,5 +1,5 @@
 # The defences and recovery paths of node/wire, node/overlay, node/gossip and node/replica.
-# docs/contributing/testing.md describes the keys. The reasons under `untested` come from reading the code and the
+# "go doc ./internal/repotest/mutantcheck" describes the keys. The reasons under `untested` come from reading the code and the
 # scenarios' statement coverage: those defences were not removed to confirm them.
 
 - defence: A frame that ends before its fields do is dropped.

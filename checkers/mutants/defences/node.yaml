@@ -1,5 +1,5 @@
 # The defences and recovery paths of the node's root package, journal, rights, op, compute and kernel.
-# docs/contributing/testing.md describes the keys.
+# "go doc ./internal/repotest/mutantcheck" describes the keys.
 
 # Requests, frames and retries of the root package
 - defence: A grant with an unknown key is denied.

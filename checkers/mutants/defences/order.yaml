@@ -1,4 +1,4 @@
-# The defences against wrong clocks. docs/contributing/testing.md describes the keys.
+# The defences against wrong clocks. "go doc ./internal/repotest/mutantcheck" describes the keys.
 
 - defence: A time counts for at most 10 s beyond that of its checkpoint.
   file: node/internal/stamps/stamps.go

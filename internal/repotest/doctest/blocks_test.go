@@ -22,7 +22,7 @@ func TestBlocks(t *testing.T) {
 					t.Errorf("%s: no later console block uses %s, so nothing tests it", p.at(b.line), title)
 				}
 			case !slices.Contains([]string{"console", "sh", "text", "mermaid"}, b.language):
-				t.Errorf("%s: nothing tests a %q block: see the kinds of block in docs/contributing/testing.md", p.at(b.line), b.language)
+				t.Errorf("%s: nothing tests a %q block: see the kinds of block in internal/repotest/doctest/doc.go", p.at(b.line), b.language)
 			}
 		}
 	}

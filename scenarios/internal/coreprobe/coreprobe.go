@@ -1,5 +1,3 @@
-// Package coreprobe is the client that asks the core for service while faults last on other hosts. It signs in, creates a
-// channel, sends a message, attaches a file and reads from a quorum. The checkers verify these requests like any others.
 package coreprobe
 
 import (

@@ -1,10 +1,3 @@
-// Package script implements a scenario's steps, which are requests that named hosts make at fixed times, and its
-// assertions about the hosts' state and the run's metrics.
-//
-// Each step is a client script of the plan. A Run resolves the names that steps share and reads the hosts' state in the
-// simulator's probes, between all events, so it works with both engines and does not affect the nodes.
-//
-// Package scenarios exports Step and Assertion as aliases, so their fields are public API.
 package script
 
 import (

@@ -47,6 +47,10 @@ type Config struct {
 	// Packets, with DCSCTP, has the simulator carry each segment, acknowledgement and consent check of ICE as a packet of its
 	// own. Queue then limits the downlinks too, and BurstyDownlinks does not apply.
 	Packets bool
+
+	// SharedWindow, with Congestion, makes unreliable messages wait for the same window as reliable ones, as in SCTP. Without
+	// it they are sent at once, which is the model of stored plans that name none.
+	SharedWindow bool
 }
 
 // Congestion is a kind of congestion control.
@@ -106,6 +110,7 @@ type Network struct {
 
 	burstyDownlinks bool
 	packets         bool
+	sharedWindow    bool
 
 	rules    int // number of slots in use
 	words    int // words per host in the from and to masks
@@ -188,6 +193,7 @@ func New(c Config) (*Network, error) {
 	n.tabTimeout = c.TabTimeout
 	n.burstyDownlinks = c.BurstyDownlinks && !c.Packets
 	n.packets = c.Packets
+	n.sharedWindow = c.SharedWindow && c.Congestion != NoCongestion
 	if c.Native != nil {
 		n.native = *c.Native
 	}

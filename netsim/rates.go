@@ -135,3 +135,6 @@ func (n *Network) CongestionOf(h HostID) Congestion {
 
 // TabTimeout returns Config.TabTimeout.
 func (n *Network) TabTimeout() time.Duration { return n.tabTimeout }
+
+// SharedWindow reports whether unreliable messages wait for the congestion window.
+func (n *Network) SharedWindow() bool { return n.sharedWindow }

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -26,7 +24,7 @@ const tabBurstPackets = 4
 // uplink. An association knows only what has come back. A queue that outlasts its timeout therefore looks like a loss, and
 // the retransmissions lengthen that queue. Both directions matter, and other connections too.
 //
-// It runs while its process is busy or frozen, as a browser's network thread does. Messages wait in the outbox's list until
+// It runs while its process is busy or frozen, as a browser's network thread does. Messages wait in the outbox until
 // their last chunk has been sent once.
 type association struct {
 	sender   sctpSender
@@ -34,7 +32,8 @@ type association struct {
 	consent  consent
 	header   int // of its SCTP packets
 
-	current *wireMessage // the outbox's first message, once it has been begun
+	current *wireMessage // the first message of one of the outbox's channels, once it has been begun
+	ordered uint64       // number of reliable messages before it
 	offset  int          // bytes of it that have been sent
 	wakeAt  int64        // of the pending timer, or notDue
 }
@@ -80,23 +79,25 @@ func (w *World) sendChunks(id HostID, h *host, c *conn) {
 	s := &a.sender
 	for n := 0; n < tabBurstPackets || !s.tab; n++ {
 		chunks := s.fastRetransmissions(int64(w.now))
-		var bundled *sack
+		p := wirePacket{header: a.header}
 		if chunks == nil {
 			if s.tab && a.receiver.ackAt != notDue {
-				bundled = a.receiver.sack()
+				p.sack = a.receiver.sack()
 			}
-			chunks = w.fillPacket(id, h, c, packetRoom-bundled.size())
+			p.forward = s.takeForward(int64(w.now))
+			chunks = w.fillPacket(id, h, c, packetRoom-p.controlBytes())
 		}
-		if chunks == nil && bundled == nil {
+		if chunks == nil && p.controlBytes() == 0 {
 			return
 		}
-		if bundled != nil {
+		if p.sack != nil {
 			a.receiver.ackAt = notDue
 		}
 		if !a.consent.allowsData() { // SCTP is not told, and takes it for a loss
 			return
 		}
-		if w.departWire(id, h, c, &wirePacket{header: a.header, chunks: chunks, sack: bundled, prompt: s.wantsPromptAck()}) {
+		p.chunks, p.prompt = chunks, s.wantsPromptAck()
+		if w.departWire(id, h, c, new(p)) {
 			s.markDeparted(chunks)
 		}
 	}
@@ -105,17 +106,20 @@ func (w *World) sendChunks(id HostID, h *host, c *conn) {
 // fillPacket returns the retransmissions, and then the new chunks, that fit a packet and the window.
 func (w *World) fillPacket(id HostID, h *host, c *conn, room int) []dataChunk {
 	o, a := c.out, c.out.association
+	if a.current != nil && a.sender.hasAbandoned(a.current) {
+		w.finishMessage(id, h, c)
+	}
 	chunks, room := a.sender.retransmissions(int64(w.now), room, false)
-	for len(o.list) > 0 {
-		first := o.list[0]
-		body := &w.payloads.list[first.ref]
+	for o.hasUnsent() {
+		next := a.nextMessage(o)
+		body := &w.payloads.list[next.ref]
 		rest := len(body.bytes) - a.offset
 		bytes, fits := a.sender.nextChunk(rest, room)
 		if !fits {
 			break
 		}
 		if a.current == nil {
-			a.current = &wireMessage{body: *body, kind: first.kind, tag: first.tag, n: h.n}
+			a.current = &wireMessage{body: *body, kind: next.kind, tag: next.tag, n: h.n, firstTSN: a.sender.nextTSN(), order: a.ordered}
 			h.n++
 		}
 		chunks = append(chunks, a.sender.add(int64(w.now), dataChunk{message: a.current, bytes: bytes, last: bytes == rest}))
@@ -124,12 +128,36 @@ func (w *World) fillPacket(id HostID, h *host, c *conn, room int) []dataChunk {
 		o.bytes -= bytes
 		w.creditSent(id, h, c, bytes)
 		if bytes == rest {
-			a.current, a.offset = nil, 0
-			o.list = popFront(o.list)
-			w.releaseSegment(first)
+			w.finishMessage(id, h, c)
 		}
 	}
 	return chunks
+}
+
+// nextMessage returns the message to which the next new chunk belongs. The outbox must have one.
+func (a *association) nextMessage(o *outbox) segment {
+	isUnreliable := o.datagrams.isNext(o.list)
+	if a.current != nil {
+		isUnreliable = a.current.isUnreliable()
+	}
+	if isUnreliable {
+		return o.datagrams.list[0]
+	}
+	return o.list[0]
+}
+
+// finishMessage removes an association's current message from the outbox.
+func (w *World) finishMessage(id HostID, h *host, c *conn) {
+	o, a := c.out, c.out.association
+	if a.current.isUnreliable() {
+		w.finishDatagram(id, h, c, len(a.current.body.bytes)-a.offset)
+	} else {
+		w.releaseSegment(o.list[0])
+		o.list = popFront(o.list)
+		o.datagrams.hasTurn = true
+		a.ordered++
+	}
+	a.current, a.offset = nil, 0
 }
 
 // settleAssociation ends each event of an association. It sends an acknowledgement that is due, and sets the timer.
@@ -167,7 +195,7 @@ func (w *World) receiveWire(id HostID, h *host, c *conn, p *wirePacket) {
 		a.consent.answered(now, p.checkedAt)
 	}
 	if p.sack != nil { // it precedes the packet's chunks
-		a.sender.takeSack(now, p.sack, len(c.out.list) > 0)
+		a.sender.takeSack(now, p.sack, c.out.hasUnsent())
 		w.sendChunks(id, h, c)
 	}
 	complete, duplicates := a.receiver.receive(now, p)
@@ -186,7 +214,7 @@ func (w *World) receiveWire(id HostID, h *host, c *conn, p *wirePacket) {
 // queueMessage makes a complete message the host's next event. It has a key of its own, since a packet may complete several.
 func (w *World) queueMessage(id HostID, h *host, c *conn, m *wireMessage) {
 	e := entry{at: int64(w.now), src: uint32(c.peer), n: m.n, to: uint32(id), arg: uint32(c.own), life: uint16(h.life), kind: m.kind | pastDownlink, tag: m.tag}
-	if m.kind == evSegment {
+	if m.kind <= evSegment {
 		e.ref = w.payloads.alloc()
 		w.payloads.list[e.ref] = m.body
 		w.payloads.list[e.ref].refs = 1
@@ -233,65 +261,10 @@ func (w *World) wakeAssociation(id HostID, h *host, e *entry) {
 	w.settleAssociation(id, h, c)
 }
 
+// hasUnsent reports whether a message waits in the outbox of an association.
+func (o *outbox) hasUnsent() bool { return len(o.list) > 0 || len(o.datagrams.list) > 0 }
+
 // isFinished reports whether an outbox has nothing left to send or to retransmit.
 func (o *outbox) isFinished() bool {
 	return o == nil || len(o.list) == 0 && (o.association == nil || len(o.association.sender.outstanding) == 0)
-}
-
-// sctpReceiver puts chunks in order, and decides when to acknowledge them (RFC 9260, section 6.2).
-type sctpReceiver struct {
-	next  uint64      // the first chunk that is missing
-	held  []dataChunk // later ones, ascending
-	ackAt int64       // notDue if all are acknowledged
-
-	hasData bool // more than the confirmation has arrived
-}
-
-// receive takes a packet's chunks. It returns the messages that they complete, and the bytes that had arrived before.
-func (r *sctpReceiver) receive(now int64, p *wirePacket) (complete []*wireMessage, duplicates int) {
-	if len(p.chunks) == 0 {
-		return nil, 0
-	}
-	isFirst, isSecond, hadGap := !r.hasData, r.ackAt != notDue, len(r.held) > 0
-	r.hasData = r.hasData || p.chunks[len(p.chunks)-1].message.kind != evConfirm
-	urgent := p.prompt || isFirst || isSecond || hadGap
-	for _, x := range p.chunks {
-		i, isHeld := slices.BinarySearchFunc(r.held, x.tsn, func(h dataChunk, tsn uint64) int { return int(int64(h.tsn - tsn)) })
-		if x.tsn < r.next || isHeld {
-			duplicates += x.bytes
-			urgent = true
-			continue
-		}
-		r.held = slices.Insert(r.held, i, x)
-	}
-	for ; len(r.held) > 0 && r.held[0].tsn == r.next; r.next++ {
-		if x := r.held[0]; x.last {
-			complete = append(complete, x.message)
-			urgent = urgent || x.message.kind == evClose // it ends the association, so no timer could send the acknowledgement
-		}
-		r.held = popFront(r.held)
-	}
-	r.ackAt = now + ackDelay
-	if urgent || len(r.held) > 0 {
-		r.ackAt = now
-	}
-	return complete, duplicates
-}
-
-// maxGapBlocks is the most that dcSCTP reports in one acknowledgement.
-const maxGapBlocks = 20
-
-func (r *sctpReceiver) sack() *sack {
-	s := &sack{next: r.next}
-	for _, x := range r.held {
-		switch n := len(s.blocks); {
-		case n > 0 && s.blocks[n-1].end == x.tsn:
-			s.blocks[n-1].end++
-		case n == maxGapBlocks:
-			return s
-		default:
-			s.blocks = append(s.blocks, tsnRange{x.tsn, x.tsn + 1})
-		}
-	}
-	return s
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
 
-// stream is the state of a reliable channel under netsim.Config.Congestion. Its messages are those of the outbox's list.
+// stream is the state of a connection's sender under netsim.Config.Congestion. Its messages are those of the outbox's list.
 // Each stays there until all its segments, and all earlier ones, are sure to arrive. Then its arrival is scheduled.
 type stream struct {
 	window
@@ -17,13 +17,25 @@ type stream struct {
 	wakeAt int64  // of the pending retry timer; 0 if there is none
 
 	began []time.Duration // for each message of the list that has been begun, when its first segment reached the downlink or was lost
+
+	datagram     datagramProgress
+	there        int64 // base latency of a segment
+	downlinkFree int64 // when all segments would have passed a downlink that carries nothing else, without jitter
+}
+
+// isWaiting reports whether a message of either channel waits for the window.
+func (s *stream) isWaiting(o *outbox) bool { return s.sent < len(o.list) || len(o.datagrams.list) > 0 }
+
+// isDatagramNext reports whether the next new segment is unreliable.
+func (s *stream) isDatagramNext(o *outbox) bool {
+	return s.datagram.offset > 0 || s.offset == 0 && o.datagrams.isNext(o.list[s.sent:])
 }
 
 func (w *World) ensureStream(id HostID, c *conn) *stream {
 	o := c.ensureOutbox()
 	if o.stream == nil {
 		there, back := w.pathLatency(id, c)
-		o.stream = &stream{window: newWindow(there, back, w.net.CongestionOf(id), w.net.TabTimeout())}
+		o.stream = &stream{window: newWindow(there, back, w.net.CongestionOf(id), w.net.TabTimeout()), there: int64(there)}
 	}
 	return o.stream
 }
@@ -36,18 +48,17 @@ func (w *World) pathLatency(id HostID, c *conn) (there, back time.Duration) {
 	return w.net.Latency(id, c.peer), w.net.Latency(c.peer, id)
 }
 
-// sendInWindow queues a message on an open reliable channel, and sends as much as the window allows. It takes ownership of
-// the payload reference.
+// sendInWindow queues a message on an open connection, and sends as much as the window allows. It takes ownership of the
+// payload reference.
 func (w *World) sendInWindow(id HostID, h *host, c *conn, p segment) {
 	s, o := w.ensureStream(id, c), c.out
-	if len(o.list) == 0 || s.tab && s.sent == len(o.list) { // no timer has been taking the acknowledgements
+	if !s.isWaiting(o) && (s.tab || len(o.list) == 0) { // no timer has been taking the acknowledgements
 		for s.nextAck() <= int64(w.now) {
 			s.takeAck(false)
 		}
 		s.restartIfIdle(int64(w.now))
 	}
-	o.list = append(o.list, p)
-	o.bytes += len(w.payloads.list[p.ref].bytes)
+	o.add(p, len(w.payloads.list[p.ref].bytes))
 	s.burst = tabBurst
 	w.advanceStream(id, h, c)
 }
@@ -57,7 +68,7 @@ func (w *World) retryStream(id HostID, h *host, c *conn) (gaveUp bool) {
 	o := c.out
 	o.stream.wakeAt = 0
 	o.stream.burst = 0
-	if len(o.stream.holes) > 0 && int64(w.now)-o.since >= sendTimeout {
+	if o.stream.firstReliableHole() >= 0 && int64(w.now)-o.since >= sendTimeout {
 		return true
 	}
 	w.advanceStream(id, h, c)
@@ -74,17 +85,17 @@ func (w *World) advanceStream(id HostID, h *host, c *conn) {
 	s.detect(now)
 	w.fillWindow(id, h, c)
 	for s.nextAck() <= now {
-		s.takeAck(s.sent < len(o.list))
+		s.takeAck(s.isWaiting(o))
 		w.fillWindow(id, h, c)
 	}
-	if len(o.list) == 0 {
+	if len(o.list) == 0 && !s.isWaiting(o) { // the loss of an unreliable segment matters only to the next message
 		return
 	}
 	at, queued := s.nextLoss()
-	if queued || s.sent < len(o.list) {
+	if queued || s.isWaiting(o) {
 		at = min(at, s.nextAck())
 	}
-	if len(s.holes) > 0 {
+	if s.firstReliableHole() >= 0 {
 		at = min(at, max(o.since+sendTimeout, now+1))
 	}
 	if s.wakeAt == 0 || at < s.wakeAt {
@@ -100,7 +111,13 @@ func (w *World) fillWindow(id HostID, h *host, c *conn) {
 	if !w.retransmit(id, h, c) {
 		return
 	}
-	for s.sent < len(o.list) {
+	for s.isWaiting(o) {
+		if s.isDatagramNext(o) {
+			if !w.sendDatagramSegment(id, h, c) {
+				return
+			}
+			continue
+		}
 		p := o.list[s.sent]
 		size := len(w.payloads.list[p.ref].bytes)
 		bytes := segmentAt(size, s.offset)
@@ -114,10 +131,10 @@ func (w *World) fillWindow(id HostID, h *host, c *conn) {
 		if kept {
 			s.arrived(now, at, bytes, false)
 		} else {
-			if len(s.holes) == 0 {
+			if s.firstReliableHole() < 0 {
 				o.since = now
 			}
-			s.lost(now, at, s.first+uint64(s.sent), bytes)
+			s.lost(now, at, hole{message: s.first + uint64(s.sent), bytes: bytes})
 		}
 		s.segments++
 		s.offset += bytes
@@ -126,18 +143,24 @@ func (w *World) fillWindow(id HostID, h *host, c *conn) {
 		if s.offset == size {
 			s.sent++
 			s.offset = 0
+			o.datagrams.hasTurn = true
 			w.scheduleComplete(id, h, c)
 		}
 	}
 }
 
-// retransmit sends the segments that are known to be lost, and reports whether the window had room for all.
+// retransmit sends or abandons the segments that are known to be lost, and reports whether the window had room for all.
 func (w *World) retransmit(id HostID, h *host, c *conn) bool {
 	o, s, now := c.out, c.out.stream, int64(w.now)
 	for i := 0; i < len(s.holes); {
 		x := s.holes[i]
 		if x.due != notDue {
 			i++
+			continue
+		}
+		if x.unreliable {
+			s.holes = slices.Delete(s.holes, i, i+1)
+			w.abandonDatagram(id, h, c, x.message)
 			continue
 		}
 		if x.state == holeQueued && !s.fits(x.bytes) {
@@ -148,7 +171,7 @@ func (w *World) retransmit(id HostID, h *host, c *conn) bool {
 			s.lostAgain(now, at, &s.holes[i])
 			continue
 		}
-		if i == 0 {
+		if i == s.firstReliableHole() {
 			o.since = now
 		}
 		s.holes = slices.Delete(s.holes, i, i+1)
@@ -161,12 +184,20 @@ func (w *World) retransmit(id HostID, h *host, c *conn) bool {
 // departSegment passes a segment of a message to the network. It returns when the segment has passed the receiver's
 // downlink or, if it is lost, when it has left the host.
 func (w *World) departSegment(id HostID, h *host, c *conn, of segment, bytes int, again bool) (at int64, kept bool) {
-	c.out.stream.burst -= bytes
-	a := w.departPart(id, h, c, &w.payloads.list[of.ref], bytes, again)
+	return w.noteDeparture(id, c, w.departPart(id, h, c, &w.payloads.list[of.ref], bytes, again), bytes)
+}
+
+// noteDeparture records that a stream has passed a segment to the network, and returns what departSegment does.
+func (w *World) noteDeparture(id HostID, c *conn, a *netsim.Arrival, bytes int) (at int64, kept bool) {
+	s := c.out.stream
+	s.burst -= bytes
+	left := int64(max(w.now, w.net.PathFree(id, c.peer)))
 	if a.Lost != netsim.Kept {
-		return int64(max(w.now, w.net.PathFree(id, c.peer))), false
+		return left, false
 	}
-	return max(int64(a.At), c.out.stream.lastArrival) + int64(w.net.DownlinkTime(c.peer, bytes)), true
+	passage := int64(w.net.DownlinkTime(c.peer, bytes))
+	s.downlinkFree = max(s.downlinkFree, left+s.there) + passage
+	return max(int64(a.At), s.lastArrival) + passage, true
 }
 
 // departPart passes some bytes of a payload to the network, as a packet that is never duplicated or delivered corrupt. The
@@ -192,7 +223,8 @@ func (w *World) departPart(id HostID, h *host, c *conn, body *payload, bytes int
 // scheduleComplete schedules the arrival of the messages that no hole holds up.
 func (w *World) scheduleComplete(id HostID, h *host, c *conn) {
 	o, s := c.out, c.out.stream
-	for s.sent > 0 && (len(s.holes) == 0 || s.holes[0].message > s.first) {
+	gap := s.firstReliableHole()
+	for s.sent > 0 && (gap < 0 || s.holes[gap].message > s.first) {
 		p := o.list[0]
 		o.list = popFront(o.list)
 		s.sent--
@@ -216,8 +248,9 @@ func (w *World) isSpreadOut(c *conn, p segment, began time.Duration) bool {
 	return p.kind == evSegment && needed > 0 && began+needed < time.Duration(c.lastAt)
 }
 
-// departDatagram is depart for a message outside the reliable channel, under netsim.Config.Congestion. It does not wait for
-// the window, and arrives only if all its segments do. It returns no arrival if one before the last is lost.
+// departDatagram is depart for a message that bypasses the window under netsim.Config.Congestion: a packet of the handshake,
+// or an unreliable message without SharedWindow. It arrives only if all its segments do. It returns no arrival if one before
+// the last is lost.
 func (w *World) departDatagram(id HostID, h *host, c *conn, body *payload) []netsim.Arrival {
 	size := len(body.bytes)
 	offset, whole, earlier := 0, true, time.Duration(0)

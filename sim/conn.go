@@ -56,9 +56,12 @@ type outbox struct {
 	stream   *stream // nil without congestion control
 
 	association *association // replaces stream under netsim.Config.Packets
+
+	datagrams datagramQueue // their unsent bytes count in bytes
+	ackAt     int64         // see sharesAck
 }
 
-// segment is a packet of the reliable channel.
+// segment is a packet of the reliable channel, or an unreliable message that waits for the window.
 type segment struct {
 	ref  uint32
 	kind entryKind
@@ -167,6 +170,9 @@ func (w *World) dropOutbox(h *host, c *conn) {
 	for _, p := range c.out.list {
 		w.releaseSegment(p)
 	}
+	for _, p := range c.out.datagrams.list {
+		w.releaseSegment(p)
+	}
 	for i := range c.out.early {
 		w.countLost(&c.out.early[i], netsim.Down, 0)
 	}
@@ -221,9 +227,13 @@ func (w *World) send(id HostID, h *host, s *step.Send, ref uint32, tag uint8) {
 		w.sendReliable(id, h, c, segment{ref, evSegment, tag})
 		return
 	}
-	if w.congestion == netsim.NoCongestion {
+	switch {
+	case w.congestion == netsim.NoCongestion:
 		w.transmitPlain(id, h, c, ref, tag)
-	} else {
+	case w.net.SharedWindow():
+		w.sendDatagram(id, h, c, segment{ref, evPacket, tag})
+		return
+	default:
 		w.transmit(id, h, c, entry{kind: evPacket, arg: uint32(c.peerConn), life: c.peerLife, ref: ref, tag: tag}, false)
 	}
 	w.creditSent(id, h, c, len(s.Bytes))

@@ -245,6 +245,8 @@ func (w *World) passDownlink(id HostID, h *host, e *entry) time.Duration {
 		return w.net.Arrive(w.now, id, netsim.Arrival{At: w.now, Size: int32(len(p.bytes))})
 	case e.kind <= evSegment && h.endpoint(step.Conn(e.arg)) == nil:
 		return w.net.ArriveUnacknowledged(began, w.now, id, len(p.bytes))
+	case e.kind == evPacket && w.net.SharedWindow() && w.sharesAck(h, e):
+		return w.net.ArriveUnacknowledged(began, w.now, id, len(p.bytes))
 	default:
 		return w.net.ArriveSince(began, w.now, id, len(p.bytes))
 	}

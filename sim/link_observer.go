@@ -79,7 +79,7 @@ const (
 	LostConnClosed               // the receiver no longer had the connection
 	LostNoConn                   // the sender had no open connection
 	LostToOverflow               // it did not fit into the send buffer
-	LostInSendBuffer             // the connection ended, or the sender crashed, before all of it was sent
+	LostInSendBuffer             // the connection ended, or the sender crashed or abandoned it, before all of it was sent
 	LostInFullDownlink           // the receiver's downlink had no room
 )
 

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
@@ -128,8 +129,8 @@ func (w *World) tapUnsent(id HostID, c *conn) {
 	if c.out.association != nil {
 		w.tapUnacknowledged(id, c)
 	}
-	for _, p := range c.out.list {
-		if p.kind == evSegment {
+	for _, p := range slices.Concat(c.out.list, c.out.datagrams.list) {
+		if p.kind <= evSegment {
 			w.tapLoss(id, c.peer, w.payloads.list[p.ref].serial, LostInSendBuffer, w.cause)
 		}
 	}

@@ -83,7 +83,7 @@ func (w *World) flush(id HostID, h *host, c *conn) {
 }
 
 func (w *World) releaseSegment(p segment) {
-	if p.kind == evSegment {
+	if p.kind <= evSegment {
 		w.payloads.release(p.ref)
 	}
 }
@@ -126,8 +126,12 @@ func (w *World) sendReliable(id HostID, h *host, c *conn, p segment) {
 }
 
 func (o *outbox) add(p segment, bytes int) {
-	o.list = append(o.list, p)
 	o.bytes += bytes
+	if p.kind == evPacket {
+		o.datagrams.list = append(o.datagrams.list, p)
+	} else {
+		o.list = append(o.list, p)
+	}
 }
 
 // creditSent accounts for n bytes handed to the uplink. For every SendCredit bytes, it schedules a Drained input for

@@ -12,6 +12,8 @@ const (
 	tabInitialRTO = int64(500 * time.Millisecond)
 	longestRTO    = int64(time.Minute) // of both stacks
 	leastFragment = 10                 // bytes; a tab cuts a message to fill its window, but no finer
+
+	forwardInterval = int64(200 * time.Millisecond) // between two FORWARD TSN chunks, unless the round trip is shorter
 )
 
 // sctpSender is the congestion control and loss recovery of an association (RFC 9260, sections 6.3 and 7.2). A tab follows
@@ -30,6 +32,9 @@ type sctpSender struct {
 	lost        int         // the number of those in the state chunkLost
 	urgent      bool        // the next packet of retransmissions ignores the window
 	recoverAt   uint64      // fast recovery lasts while first is below it
+
+	abandonedBelow uint64 // the latest message that was abandoned begins before this chunk, and later ones do not
+	forwardAt      int64  // the earliest time for the next FORWARD TSN
 
 	srtt, rttVar int64 // srtt is 0 before the first sample
 	rto          int64 // without backoff
@@ -57,6 +62,7 @@ const (
 	chunkInFlight chunkState = iota
 	chunkLost                // it is retransmitted when the window has room
 	chunkArrived
+	chunkAbandoned // a chunk of its unreliable message is lost
 )
 
 func newSender(tab bool, tabTimeout time.Duration) sctpSender {
@@ -88,9 +94,11 @@ func (s *sctpSender) nextChunk(rest, room int) (bytes int, fits bool) {
 	return bytes, bytes <= most
 }
 
+func (s *sctpSender) nextTSN() uint64 { return s.first + uint64(len(s.outstanding)) }
+
 // add numbers a new chunk, and records that it is sent.
 func (s *sctpSender) add(now int64, x dataChunk) dataChunk {
-	x.tsn = s.first + uint64(len(s.outstanding))
+	x.tsn = s.nextTSN()
 	s.outstanding = append(s.outstanding, sentChunk{dataChunk: x, sentAt: now})
 	s.inFlight += s.cost(x.bytes)
 	s.unreleased += x.bytes
@@ -153,6 +161,43 @@ func (s *sctpSender) setState(x *sentChunk, state chunkState) {
 		s.lost++
 	}
 	x.state = state
+}
+
+// markLost has a chunk in flight retransmitted, or abandons its whole message if that is unreliable.
+func (s *sctpSender) markLost(x *sentChunk) {
+	m := x.message
+	if !m.isUnreliable() {
+		s.setState(x, chunkLost)
+		return
+	}
+	s.abandonedBelow = max(s.abandonedBelow, m.firstTSN+1)
+	for tsn := max(m.firstTSN, s.first); tsn < s.nextTSN() && s.outstanding[tsn-s.first].message == m; tsn++ {
+		if part := &s.outstanding[tsn-s.first]; part.state == chunkInFlight {
+			s.setState(part, chunkAbandoned)
+		}
+	}
+}
+
+// hasAbandoned reports whether the latest message that was begun is abandoned.
+func (s *sctpSender) hasAbandoned(latest *wireMessage) bool {
+	return latest.firstTSN < s.abandonedBelow
+}
+
+// takeForward returns the chunk to which the receiver is now to be told to skip, or 0. Until it has, the abandoned chunks
+// stay outstanding, so the timer repeats a FORWARD TSN that is lost.
+func (s *sctpSender) takeForward(now int64) uint64 {
+	if now < s.forwardAt {
+		return 0
+	}
+	n := 0
+	for n < len(s.outstanding) && s.outstanding[n].state == chunkAbandoned {
+		n++
+	}
+	if n == 0 {
+		return 0
+	}
+	s.forwardAt = now + min(forwardInterval, cmp.Or(s.srtt, forwardInterval))
+	return s.first + uint64(n)
 }
 
 // takeSack handles an acknowledgement. Those of one association arrive in order. waiting says that unsent data waits.
@@ -248,7 +293,7 @@ func (s *sctpSender) grow(bytes int) {
 }
 
 // findLosses counts a report against each chunk that a later one has overtaken. A loss halves the window, once for each window
-// of data.
+// of data. pion abandons an unreliable message when it sends it, and so takes no notice of its loss.
 func (s *sctpSender) findLosses(newest *sentChunk) {
 	for tsn := s.first; tsn < newest.tsn; tsn++ {
 		x := &s.outstanding[tsn-s.first]
@@ -260,13 +305,16 @@ func (s *sctpSender) findLosses(newest *sentChunk) {
 		if s.tab && x.reports < tabLossReports {
 			continue
 		}
-		s.setState(x, chunkLost)
+		s.markLost(x)
+		if !s.tab && x.message.isUnreliable() {
+			continue
+		}
 		startsRecovery := s.first >= s.recoverAt
 		s.urgent = s.urgent || startsRecovery || !s.tab
 		if startsRecovery {
 			s.shrink()
 			s.size = s.threshold
-			s.recoverAt = s.first + uint64(len(s.outstanding))
+			s.recoverAt = s.nextTSN()
 		}
 	}
 }
@@ -282,7 +330,7 @@ func (s *sctpSender) timeOut(now int64) {
 	s.size = mtu
 	for i := range s.outstanding {
 		if x := &s.outstanding[i]; x.state == chunkInFlight {
-			s.setState(x, chunkLost)
+			s.markLost(x)
 		}
 	}
 	s.backoff = min(2*s.backoff, s.maxBackoff)
@@ -300,11 +348,11 @@ func (s *sctpSender) armProbe(now int64) {
 	}
 }
 
-// probe repeats the last chunk in flight, whose acknowledgement reveals any earlier loss.
+// probe repeats the last reliable chunk in flight, whose acknowledgement reveals any earlier loss.
 func (s *sctpSender) probe() {
 	s.probeAt = notDue
 	for i := len(s.outstanding) - 1; i >= 0; i-- {
-		if x := &s.outstanding[i]; x.state == chunkInFlight {
+		if x := &s.outstanding[i]; x.state == chunkInFlight && !x.message.isUnreliable() {
 			s.setState(x, chunkLost)
 			s.urgent = true
 			return

@@ -32,7 +32,6 @@ func (w *World) transmitPlain(id HostID, h *host, c *conn, ref uint32, tag uint8
 func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bool {
 	body := w.payloads.of(&e)
 	size := len(body.bytes)
-	class := &w.ledger.Classes[body.class]
 	if w.congestion == netsim.NoCongestion {
 		w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: size, Reliable: reliable})
 		if w.tap != nil {
@@ -41,6 +40,14 @@ func (w *World) transmit(id HostID, h *host, c *conn, e entry, reliable bool) bo
 	} else {
 		w.buf = w.departDatagram(id, h, c, body)
 	}
+	return w.scheduleArrivals(id, h, c, e, reliable)
+}
+
+// scheduleArrivals is the part of transmit that follows the departure, whose outcome is in w.buf.
+func (w *World) scheduleArrivals(id HostID, h *host, c *conn, e entry, reliable bool) bool {
+	body := w.payloads.of(&e)
+	size := len(body.bytes)
+	class := &w.ledger.Classes[body.class]
 	if len(w.buf) > 0 {
 		class.Sent.add(size)
 	}

@@ -82,6 +82,8 @@ type hole struct {
 	bytes   int
 	state   holeState
 	reports uint8 // later segments that have arrived while it was at the tail
+
+	unreliable bool // it is abandoned rather than retransmitted, and holds up no message
 }
 
 type holeState uint8
@@ -177,7 +179,7 @@ func (x *window) reportHoles(due int64) {
 // lost records the loss of a segment's first transmission, which left the host at the given time. If nothing follows it, a
 // probe finds it after two round trips (RFC 8985), and after the delay of an acknowledgement if it was alone. A tab sends no
 // probe: it waits for the timeout, which the acknowledgements of earlier segments restart.
-func (x *window) lost(now, left int64, message uint64, bytes int) {
+func (x *window) lost(now, left int64, h hole) {
 	due := left + 2*x.rtt
 	switch {
 	case x.tab:
@@ -185,8 +187,9 @@ func (x *window) lost(now, left int64, message uint64, bytes int) {
 	case x.inFlight == 0:
 		due += ackDelay
 	}
-	x.holes = append(x.holes, hole{due: due, segment: x.segments, message: message, bytes: bytes})
-	x.inFlight += bytes
+	h.due, h.segment = due, x.segments
+	x.holes = append(x.holes, h)
+	x.inFlight += h.bytes
 	x.lastSent = now
 	x.burstDue = 0
 }
@@ -226,7 +229,7 @@ func (x *window) takeAck(waiting bool) {
 }
 
 // detect handles the losses that the sender has noticed by now. A reported one halves the window, once for each window of
-// data. A timeout starts afresh with one segment.
+// data, but a server takes no notice of an unreliable one. A timeout starts afresh with one segment.
 func (x *window) detect(now int64) {
 	if slices.ContainsFunc(x.holes, func(h hole) bool { return x.awaitsTimeout(h) && h.due <= now }) {
 		x.burst = tabBurst
@@ -243,7 +246,8 @@ func (x *window) detect(now int64) {
 		if h.due > now {
 			continue
 		}
-		if h.state == holeReported && h.segment >= x.recoverAt {
+		isCongestion := h.state == holeReported && (x.tab || !h.unreliable)
+		if isCongestion && h.segment >= x.recoverAt {
 			x.shrink()
 			x.size = x.threshold
 		}
@@ -267,6 +271,11 @@ func (x *window) markLost(h *hole, state holeState) {
 	}
 	h.state = state
 	h.due = notDue
+}
+
+// firstReliableHole returns the index of the hole that holds up the reliable channel, or -1.
+func (x *window) firstReliableHole() int {
+	return slices.IndexFunc(x.holes, func(h hole) bool { return !h.unreliable })
 }
 
 // nextAck returns when the first acknowledgement is due.

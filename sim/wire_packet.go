@@ -11,6 +11,7 @@ const (
 	tabHeader    = 22 + 12 // the same with DTLS 1.3, which two tabs agree on
 	chunkHeader  = 16      // of a DATA chunk, and of a SACK without gaps
 	gapBytes     = 4
+	forwardBytes = 8                                 // a FORWARD TSN chunk
 	packetRoom   = chunkHeader + netsim.SegmentBytes // for the chunks of one packet
 
 	checkBytes  = 96 // a STUN request with ICE's attributes, an HMAC and a checksum
@@ -24,6 +25,8 @@ type wirePacket struct {
 	sack   *sack
 	prompt bool // it asks for an acknowledgement without delay (RFC 7053)
 
+	forward uint64 // if not 0, the receiver is to wait for no earlier chunk than this (RFC 3758)
+
 	stun      stunKind // if set, it has nothing of the above
 	checkedAt int64    // when the check was sent, which stands for its transaction id
 }
@@ -36,13 +39,18 @@ const (
 	stunAnswer
 )
 
-// wireMessage is a message of the reliable channel, or its confirmation or close.
+// wireMessage is a message of either channel, or the confirmation or close on the reliable one.
 type wireMessage struct {
 	body payload
 	kind entryKind
 	tag  uint8
 	n    uint32 // from the sender's event counter, for the key of the delivery
+
+	firstTSN uint64 // its chunks have consecutive numbers
+	order    uint64 // number of reliable messages before it
 }
+
+func (m *wireMessage) isUnreliable() bool { return m.kind == evPacket }
 
 // dataChunk is a part of a message.
 type dataChunk struct {
@@ -69,6 +77,14 @@ func (s *sack) size() int {
 	return chunkHeader + gapBytes*len(s.blocks)
 }
 
+// controlBytes returns the size of the chunks that are not data.
+func (p *wirePacket) controlBytes() int {
+	if p.forward != 0 {
+		return p.sack.size() + forwardBytes
+	}
+	return p.sack.size()
+}
+
 func (p *wirePacket) size() int {
 	switch p.stun {
 	case stunCheck:
@@ -76,7 +92,7 @@ func (p *wirePacket) size() int {
 	case stunAnswer:
 		return answerBytes
 	}
-	size := p.header + p.sack.size()
+	size := p.header + p.controlBytes()
 	for i := range p.chunks {
 		size += chunkHeader + p.chunks[i].bytes
 	}

@@ -39,7 +39,7 @@ func (w *World) tapWirePassage(whole LinkPassage, p *wirePacket) {
 		report(part)
 	}
 	if reported < total {
-		whole.Ack, whole.Check, whole.Header = p.sack != nil, p.stun != noSTUN, total-reported
+		whole.Ack, whole.Check, whole.Header = p.controlBytes() > 0, p.stun != noSTUN, total-reported
 		report(whole)
 	}
 }
@@ -52,14 +52,18 @@ func (w *World) tapWireLoss(l PacketLoss, p *wirePacket) {
 		w.tap.observer.Lost(l)
 	}
 	if len(p.chunks) == 0 {
-		l.Ack, l.Check = p.sack != nil, p.stun != noSTUN
+		l.Ack, l.Check = p.controlBytes() > 0, p.stun != noSTUN
 		w.tap.observer.Lost(l)
 	}
 }
 
 func (w *World) tapReassembly(id HostID, c *conn, m *wireMessage) {
 	if o, ok := w.tap.observer.(ReassemblyObserver); ok {
-		o.Reassembled(LinkMessage{At: w.now, From: c.peer, To: id, Serial: m.body.serial, Conn: c.own, Channel: step.Reliable, Bytes: m.body.bytes})
+		channel := step.Reliable
+		if m.isUnreliable() {
+			channel = step.Unreliable
+		}
+		o.Reassembled(LinkMessage{At: w.now, From: c.peer, To: id, Serial: m.body.serial, Conn: c.own, Channel: channel, Bytes: m.body.bytes})
 	}
 }
 

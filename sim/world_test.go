@@ -22,6 +22,7 @@ func drawShape(t *rapid.T) restlessShape {
 	}
 	s.net.Congestion = rapid.SampledFrom([]netsim.Congestion{netsim.NoCongestion, netsim.SCTP, netsim.DCSCTP}).Draw(t, "congestion")
 	s.net.Packets = s.net.Congestion == netsim.DCSCTP && rapid.Bool().Draw(t, "packets")
+	s.net.SharedWindow = rapid.Bool().Draw(t, "shared window")
 	s.faults = rapid.SliceOfN(rapid.SampledFrom(allFaults), 0, 8).Draw(t, "faults")
 	return s
 }

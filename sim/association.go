@@ -215,9 +215,7 @@ func (w *World) receiveWire(id HostID, h *host, c *conn, p *wirePacket) {
 func (w *World) queueMessage(id HostID, h *host, c *conn, m *wireMessage) {
 	e := entry{at: int64(w.now), src: uint32(c.peer), n: m.n, to: uint32(id), arg: uint32(c.own), life: uint16(h.life), kind: m.kind | pastDownlink, tag: m.tag}
 	if m.kind <= evSegment {
-		e.ref = w.payloads.alloc()
-		w.payloads.list[e.ref] = m.body
-		w.payloads.list[e.ref].refs = 1
+		e.ref = w.payloads.adopt(m.body)
 		if w.tap != nil {
 			w.tapReassembly(id, c, m)
 		}

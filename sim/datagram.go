@@ -12,10 +12,11 @@ import (
 // Both data channels of a connection are streams of one SCTP association, and so have one congestion window. "Unreliable"
 // means only that a lost message is abandoned rather than sent again (RFC 3758). Until it is sent it waits like any other,
 // however stale it gets, and a tab takes its loss for congestion. Chromium does not interleave messages (RFC 8260), so while
-// both channels wait they take turns by whole messages: a frame of voice gets one turn for each message of a file.
+// both channels wait they take turns by whole messages: a frame of voice gets one turn for each message of a file. pion
+// also finishes the message that it has begun, but then sends all the unreliable ones first.
 type datagramQueue struct {
 	list    []segment
-	hasTurn bool // the latest message was reliable
+	hasTurn bool // they go first if both channels wait
 }
 
 // isNext reports whether the next message to begin is unreliable, given the reliable ones that have not been begun. A close
@@ -45,11 +46,12 @@ func (w *World) finishDatagram(id HostID, h *host, c *conn, unsent int) {
 		c.out.bytes -= unsent
 		w.creditSent(id, h, c, unsent)
 		if w.tap != nil {
-			w.tapLoss(id, c.peer, w.payloads.list[q.list[0].ref].serial, LostInSendBuffer, 0)
+			w.tapLoss(id, c.peer, w.payloads.list[q.list[0].ref].serial, LostAbandoned, 0)
 		}
 	}
 	w.releaseSegment(q.list[0])
-	q.list, q.hasTurn = popFront(q.list), false
+	q.list = popFront(q.list)
+	q.hasTurn = w.net.CongestionOf(id) != netsim.DCSCTP
 }
 
 // datagramProgress is what a stream knows of the unreliable message that it is sending.

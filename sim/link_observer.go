@@ -79,8 +79,9 @@ const (
 	LostConnClosed               // the receiver no longer had the connection
 	LostNoConn                   // the sender had no open connection
 	LostToOverflow               // it did not fit into the send buffer
-	LostInSendBuffer             // the connection ended, or the sender crashed or abandoned it, before all of it was sent
+	LostInSendBuffer             // the connection ended, or the sender crashed, before all of it was sent
 	LostInFullDownlink           // the receiver's downlink had no room
+	LostAbandoned                // it was unreliable, and the sender took a part of it for lost before it had sent the rest
 )
 
 // PacketLoss is the loss of a message or of one of its packets.

@@ -75,6 +75,14 @@ func (p *payloads) alloc() uint32 {
 	return uint32(len(p.list) - 1)
 }
 
+// adopt returns a handle with one reference for a payload that is in no table, or in that of another shard.
+func (p *payloads) adopt(body payload) uint32 {
+	ref := p.alloc()
+	body.refs = 1
+	p.list[ref] = body
+	return ref
+}
+
 // release drops one reference.
 func (p *payloads) release(ref uint32) {
 	l := &p.list[ref]

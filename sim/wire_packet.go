@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
@@ -60,6 +62,10 @@ type dataChunk struct {
 	last      bool // of its message
 	again     bool // it is a retransmission
 	duplicate bool // for observers only: an earlier copy has got as far as the receiver's downlink
+}
+
+func (x dataChunk) isWholeDatagram() bool {
+	return x.message.isUnreliable() && x.bytes == len(x.message.body.bytes)
 }
 
 // sack reports which chunks have arrived.
@@ -124,9 +130,13 @@ func (t *wireTable) take(ref uint32) *wirePacket {
 
 // departWire passes a packet to the network, and reports whether it will reach the receiver's downlink.
 func (w *World) departWire(id HostID, h *host, c *conn, p *wirePacket) bool {
-	w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: p.size(), Reliable: true, Bare: true})
+	mayBeDoubled := slices.ContainsFunc(p.chunks, dataChunk.isWholeDatagram)
+	w.buf = w.depart(h, c, netsim.Packet{From: id, To: c.peer, N: c.n, Size: p.size(), Reliable: !mayBeDoubled, Bare: true})
 	c.n++
 	a := &w.buf[0]
+	if mayBeDoubled && a.Lost == netsim.Kept && a.Bit >= 0 {
+		a.Lost = netsim.Corrupted
+	}
 	if w.tap != nil {
 		w.tapWireDeparture(id, c.peer, p, a)
 	}
@@ -143,7 +153,24 @@ func (w *World) departWire(id HostID, h *host, c *conn, p *wirePacket) bool {
 		c.lastAt = at
 	}
 	w.schedule(id, c.peer, uint32(c.peerLife), entry{at: at, kind: evWire, arg: uint32(c.peerConn), ref: w.wire.put(p)})
+	for i := 1; i < len(w.buf); i++ {
+		w.doubleDatagrams(id, c, p, &w.buf[i])
+	}
 	return true
+}
+
+// doubleDatagrams delivers the short unreliable messages of a packet again, which the network has duplicated. SCTP would discard
+// the copy, but step.Unreliable allows it, and a fault that duplicates packets is meant to test that.
+func (w *World) doubleDatagrams(id HostID, c *conn, p *wirePacket, a *netsim.Arrival) {
+	if a.Bent != 0 || a.Cause != 0 {
+		w.countRuleEffects(a)
+	}
+	for _, x := range p.chunks {
+		if m := x.message; x.isWholeDatagram() && a.Lost == netsim.Kept {
+			w.ledger.Classes[m.body.class].Doubled.add(x.bytes)
+			w.schedule(id, c.peer, uint32(c.peerLife), entry{at: int64(a.At), kind: evPacket, arg: uint32(c.peerConn), ref: w.payloads.adopt(m.body), tag: m.tag})
+		}
+	}
 }
 
 // arriveWire handles a packet that reaches its host's downlink, and again when it has passed.

@@ -38,9 +38,10 @@ type call struct {
 	transfer *transfer // if not nil, it replaces the rates and the messages, and its time is the only arrival
 	luck     uint64    // network seed
 
-	congestion netsim.Congestion // of the model
-	packets    bool              // it carries each packet
-	native     netsim.HostSet    // its hosts that are no tabs
+	congestion   netsim.Congestion // of the model
+	packets      bool              // it carries each packet
+	sharedWindow bool              // its unreliable messages wait for the window
+	native       netsim.HostSet    // its hosts that are no tabs
 }
 
 const (
@@ -60,6 +61,7 @@ func (c call) links() *netsim.Network {
 	cfg := netsim.Config{Seed: 1, Luck: c.luck, Hosts: 3, Sites: netsim.Fixed(c.rtt / 2), Up: c.uplink, Queue: 1 << 20, Header: 48}
 	cfg.Congestion = c.congestion
 	cfg.Packets = c.packets
+	cfg.SharedWindow = c.sharedWindow
 	cfg.Native = &c.native
 	if c.transfer != nil {
 		cfg.Up, cfg.Down = 1e6*c.transfer.Up, 1e6*c.transfer.Down

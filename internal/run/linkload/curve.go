@@ -105,13 +105,13 @@ func (r *Recorder) addQueue(l Link, b bins) {
 	beginBins(len(b.points))
 }
 
-// addUnsent sets Unsent. The bytes of a reliable message wait from its send until they first join the uplink or are discarded.
+// addUnsent sets Unsent. The bytes of a buffered message wait from its send until they first join the uplink or are discarded.
 func (r *Recorder) addUnsent(host sim.HostID, b bins) {
 	h := r.host(host)
 	changes := make([]int, len(b.points)+2) // at i, what has changed up to the time of point i
 	unsent := make([]int, len(h.sends))
 	change := func(serial uint32, at time.Duration, bytes int) {
-		if serial == 0 || !h.sends[serial-1].reliable {
+		if serial == 0 || !h.sends[serial-1].buffered {
 			return
 		}
 		bytes = max(bytes, -unsent[serial-1])

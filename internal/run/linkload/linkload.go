@@ -78,6 +78,7 @@ type send struct {
 	repeated [2]fraction // by Direction: the share of its frame that is repeats
 	kind     kindID
 	reliable bool
+	buffered bool    // it may wait in the send buffer
 	passed   [2]bool // by Direction: all of it has been on that link, in one packet
 }
 
@@ -110,6 +111,7 @@ func (r *Recorder) Sends(h sim.HostID) uint32 { return uint32(len(r.host(h).send
 func (r *Recorder) Sent(m sim.LinkMessage) {
 	h := &r.hosts[m.From]
 	s := send{at: m.At, to: m.To, size: uint32(len(m.Bytes)), kind: r.frames.kindOf(m.Bytes), reliable: isReliable(m.Channel)}
+	s.buffered = s.reliable || r.net.SharedWindow()
 	h.sends = append(h.sends, s)
 	if m.To != 0 && int(m.To) < len(r.hosts) {
 		r.findRepeats(stream{m.From, m.To, m.Conn, Up}, m.Serial, m.Bytes)
@@ -134,7 +136,7 @@ func (r *Recorder) Passed(p sim.LinkPassage) {
 	r.hosts[link.Host].links[link.Direction].passages.add(x)
 }
 
-// Reassembled records that all parts of a message, and all earlier messages, have arrived.
+// Reassembled records that all parts of a message have arrived and, if it is reliable, all earlier reliable ones.
 func (r *Recorder) Reassembled(m sim.LinkMessage) {
 	h := &r.hosts[m.From]
 	if h.reassembled == nil {

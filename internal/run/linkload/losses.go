@@ -35,7 +35,7 @@ func (h *hostRecord) isMoot(l *lossRecord) bool {
 // discarded returns at most how many bytes of a message left the send buffer by this loss, without joining the uplink.
 func (l *lossRecord) discarded(s *send) int {
 	switch l.cause {
-	case sim.LostNoConn, sim.LostToOverflow, sim.LostInSendBuffer:
+	case sim.LostNoConn, sim.LostToOverflow, sim.LostInSendBuffer, sim.LostAbandoned:
 		if l.part { // it had left the send buffer before
 			return 0
 		}
@@ -75,6 +75,8 @@ func (l Loss) String() string {
 		return fmt.Sprintf("dropped because host %d no longer had the connection", l.To)
 	case sim.LostNoConn:
 		return fmt.Sprintf("not sent, because host %d's connection was not open", l.From)
+	case sim.LostAbandoned:
+		return fmt.Sprintf("abandoned by host %d, which took an earlier part of it for lost", l.From)
 	case sim.LostToOverflow:
 		return fmt.Sprintf("not sent, because it did not fit into host %d's send buffer", l.From)
 	}

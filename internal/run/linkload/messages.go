@@ -40,7 +40,7 @@ func (r *Recorder) Messages(from, to sim.HostID, begin, end time.Duration) (mess
 	if len(messages) == 0 {
 		return nil
 	}
-	inParts := func(serial uint32) bool { return r.net.Packets() && sender.sends[serial-1].reliable }
+	inParts := func(serial uint32) bool { return r.net.Packets() && sender.sends[serial-1].buffered }
 	reached := make([]time.Duration, len(messages)) // when the last packet that each needed reached the downlink
 	for p := range r.host(to).links[Down].passages.all() {
 		i, wanted := indexOf[p.serial]

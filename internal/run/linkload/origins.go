@@ -42,6 +42,12 @@ func (o *Origins) Passed(p sim.LinkPassage) {
 	o.arrivals.Passed(p)
 }
 
+// Reassembled records a message whose parts travelled on their own.
+func (o *Origins) Reassembled(m sim.LinkMessage) {
+	o.Recorder.Reassembled(m)
+	o.arrivals.Reassembled(m)
+}
+
 // Lost records a loss.
 func (o *Origins) Lost(l sim.PacketLoss) {
 	o.Recorder.Lost(l)
@@ -58,18 +64,26 @@ func (*Arrivals) Ended(sim.ConnEnd)        {}
 
 // Passed notes a message that has reached a downlink.
 func (a *Arrivals) Passed(p sim.LinkPassage) {
+	if p.Downlink && p.Serial > 0 && !p.Part {
+		a.add(route{p.From, p.To}, waitingMessage{p.Serial, p.Conn, p.Channel, p.Bytes})
+	}
+}
+
+// Reassembled notes a message whose parts have all arrived.
+func (a *Arrivals) Reassembled(m sim.LinkMessage) {
+	a.add(route{m.From, m.To}, waitingMessage{m.Serial, m.Conn, m.Channel, m.Bytes})
+}
+
+func (a *Arrivals) add(r route, m waitingMessage) {
 	if a.waiting == nil {
 		a.waiting = map[route][]waitingMessage{}
 	}
-	if p.Downlink && p.Serial > 0 {
-		r := route{p.From, p.To}
-		a.waiting[r] = append(a.waiting[r], waitingMessage{p.Serial, p.Conn, p.Channel, p.Bytes})
-	}
+	a.waiting[r] = append(a.waiting[r], m)
 }
 
 // Lost forgets a message that its receiver does not get.
 func (a *Arrivals) Lost(l sim.PacketLoss) {
-	if l.Cause == sim.LostHostDown || l.Cause == sim.LostConnClosed {
+	if !l.Part && (l.Cause == sim.LostHostDown || l.Cause == sim.LostConnClosed) {
 		a.remove(route{l.From, l.To}, func(m waitingMessage) bool { return m.serial == l.Serial })
 	}
 }

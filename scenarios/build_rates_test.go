@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // ratedGraph has a site with rates and one without.
@@ -174,5 +175,41 @@ func TestPlansKeepTheirDownlinks(t *testing.T) {
 		if queues := second > time.Second/2; queues != wantsQueue {
 			t.Errorf("the second of two messages of 25 kB is %v late in\n%s", second, plan)
 		}
+	}
+}
+
+// A stored plan that names no model of unreliable messages runs as it does with the former one, although --set is applied again.
+func TestPlansKeepTheirUnreliableMessages(t *testing.T) {
+	s, err := Parse("s.yaml", []byte("{nodes: 3, duration: 4s, node: {kernel: 2}, network: {latency: 50ms}, "+
+		"groups: [{name: a, role: owner}], work: {kind: broadcasts, begin: 2s, operations: 3, bytes: 30000}}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := NewPlan(s, Settings{Seed: 1, Set: map[string]string{"congestion": "on"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := p.Bytes()
+	if err != nil {
+		t.Fatal(err)
+	}
+	digestWith := func(line string) string {
+		p, err := ReadPlan("plan.yaml", []byte(strings.Replace(string(text), "    unreliable: shared\n", line, 1)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		b, err := prepare(p.Scenario, p.Settings, &p.Plan, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w, err := sim.New(b.config)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return fmt.Sprintf("%x", w.Run().Digest)
+	}
+	stored, former, fresh := digestWith(""), digestWith("    unreliable: bypass\n"), digestWith("    unreliable: shared\n")
+	if stored != former || stored == fresh {
+		t.Errorf("the digest is %s without a model, %s with the former and %s with the new one, for\n%s", stored, former, fresh, text)
 	}
 }

@@ -22,6 +22,7 @@ func settingRules() map[string]settingRule {
 		"bandwidth":     ignoredBandwidth,
 		"congestion":    ignoredCongestion,
 		"transport":     ignoredTransport,
+		"unreliable":    ignoredUnreliable,
 		"latency":       ignoredLatency,
 		"kernel":        ignoredRelease,
 		"fanout":        ignoredFanout,
@@ -96,9 +97,18 @@ func ignoredCongestion(b *builder, _ string) IgnoredSetting {
 	return IgnoredSetting{}
 }
 
+const congestionIsOff = "congestion control is off; add --set congestion=on"
+
+func ignoredUnreliable(b *builder, _ string) IgnoredSetting {
+	if !b.scenario.Network.Congestion {
+		return overridden(congestionIsOff)
+	}
+	return IgnoredSetting{}
+}
+
 func ignoredTransport(b *builder, _ string) IgnoredSetting {
 	if !b.scenario.Network.Congestion {
-		return overridden("congestion control is off; add --set congestion=on")
+		return overridden(congestionIsOff)
 	}
 	if n := &b.scenario.Network; n.Granularity == spec.ByPackets && !spec.CarriesPackets(n) {
 		return inPart("granularity: packets needs the transport " + spec.WebRTC)

@@ -130,6 +130,10 @@ func settingCases() map[string][]settingCase {
 			{want: isOverruled, values: "webrtc rfc4960"},
 			{want: isOverruled, values: "webrtc rfc4960", keys: "network: {congestion: true}", others: "bandwidth=off"},
 		},
+		"unreliable": {
+			{want: takesEffect, values: "shared bypass", keys: "node: {kernel: 2}", others: "congestion=on bytes=30000"},
+			{want: isOverruled, values: "shared bypass"},
+		},
 		"strategy": {
 			{want: takesEffect, values: "plumtree flood"},
 			{want: isPartial, values: "plumtree flood", keys: oldA},

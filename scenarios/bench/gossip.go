@@ -284,6 +284,7 @@ func (o *GossipOptions) run(c GossipCase, seed uint64) (scenarios.Scenario, scen
 	s.Network.Bandwidth, s.Network.Congestion = !o.Paper, !o.Paper
 	s.Network.Transport = spec.WebRTC
 	s.Network.TabTimeout = spec.BrowserTimeout
+	s.Network.Unreliable = spec.SharedWindow
 	s.Node.Membership.Active = c.Degree
 	s, err := s.Under(set)
 	set.Until = &sim.Key{At: s.Duration + after}

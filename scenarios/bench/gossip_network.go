@@ -47,6 +47,9 @@ func congestionNames(n *scenarios.Network) (model, words string) {
 	return "", "no congestion control"
 }
 
+// sharedWindow is a word of GossipCase.Model. The rows of v0.7 and earlier never have it.
+const sharedWindow = "shared-window"
+
 // networkModel returns GossipCase.Model for a scenario.
 func networkModel(s *scenarios.Scenario) string {
 	var words []string
@@ -55,6 +58,9 @@ func networkModel(s *scenarios.Scenario) string {
 	}
 	if hasUnequalRates(s) {
 		words = append(words, "own rates")
+	}
+	if spec.SharesWindow(&s.Network) {
+		words = append(words, sharedWindow)
 	}
 	if model, _ := congestionNames(&s.Network); model != "" {
 		words = append(words, model)
@@ -82,6 +88,9 @@ func describeNetwork(s *scenarios.Scenario) string {
 		limits = "the scenario's rates"
 	}
 	_, control := congestionNames(n)
+	if n.Congestion && !spec.SharesWindow(n) {
+		control += ", which unreliable messages bypass"
+	}
 	jitter := fmt.Sprintf("%.4g %%", 100*n.Jitter)
 	if n.JitterTime > 0 {
 		jitter += " + " + n.JitterTime.String()
@@ -89,18 +98,24 @@ func describeNetwork(s *scenarios.Scenario) string {
 	return fmt.Sprintf("%s, jitter %s, loss %.4g %%,\n%s, %s", latency, jitter, 100*n.Loss, limits, control)
 }
 
-// transportFlags returns the flags that make bench gossip use the transport on which other rows were measured, unless
-// args choose one.
-func transportFlags(other []results.Measure, args []string) []string {
+// transportFlags returns the flags that make bench gossip use the transport, and the model of unreliable messages, with which
+// other rows were measured, unless args choose them.
+func transportFlags(other []results.Measure, args []string) (flags []string) {
 	has := func(model string) bool {
 		name := regexp.MustCompile(`/network [^/]*` + model + `/`)
 		return slices.ContainsFunc(other, func(m results.Measure) bool { return name.MatchString(m.Name) })
 	}
-	chosen := slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, "transport=") })
-	if chosen || has(spec.WebRTC) || !has("sctp") {
-		return nil
+	isChosen := func(key string) bool {
+		return slices.ContainsFunc(args, func(arg string) bool { return strings.Contains(arg, key+"=") })
 	}
-	return []string{"--set=transport=" + spec.RFC4960}
+	if !isChosen("transport") && !has(spec.WebRTC) && has("sctp") {
+		flags = append(flags, "--set=transport="+spec.RFC4960)
+	}
+	hasCongestion := has(spec.WebRTC) || has("sctp[^/]*")
+	if !isChosen(spec.UnreliableKey) && hasCongestion && !has(sharedWindow+"[^/]*") {
+		flags = append(flags, "--set="+spec.UnreliableKey+"="+spec.BypassWindow)
+	}
+	return flags
 }
 
 // networks returns a heading with each network of the table's cases.
@@ -126,7 +141,8 @@ func (r GossipRow) measureName() string {
 		r.Degree = 0
 	}
 	words := slices.DeleteFunc(r.settings(), func(w string) bool {
-		return strings.HasPrefix(w, "bandwidth=") || strings.HasPrefix(w, "congestion=") || strings.HasPrefix(w, "transport=")
+		key, _, _ := strings.Cut(w, "=")
+		return slices.Contains([]string{"bandwidth", "congestion", "transport", spec.UnreliableKey}, key)
 	})
 	if r.Scenario != "" {
 		words = append(words, "scenario "+r.Scenario)

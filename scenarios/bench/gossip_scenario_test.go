@@ -113,9 +113,12 @@ func TestCurrentColumn(t *testing.T) {
 
 func TestComparisonKeepsTransport(t *testing.T) {
 	for _, c := range []struct{ model, arg, want string }{
-		{"20:50 Mbit sctp", "--nodes=8", "--set=transport=rfc4960"},
-		{"20:50 Mbit sctp", "--set=transport=webrtc", ""},
-		{"20:50 Mbit webrtc", "--nodes=8", ""},
+		{"20:50 Mbit sctp", "--nodes=8", "--set=transport=rfc4960 --set=unreliable=bypass"},
+		{"20:50 Mbit shared-window sctp", "--nodes=8", "--set=transport=rfc4960"},
+		{"20:50 Mbit shared-window sctp", "--set=transport=webrtc", ""},
+		{"20:50 Mbit webrtc", "--nodes=8", "--set=unreliable=bypass"},
+		{"20:50 Mbit webrtc", "--set=unreliable=shared", ""},
+		{"20:50 Mbit shared-window webrtc", "--nodes=8", ""},
 		{"", "--nodes=8", ""},
 	} {
 		row := GossipRow{GossipCase: GossipCase{Strategy: "flood", Model: c.model}}

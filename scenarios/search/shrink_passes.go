@@ -163,13 +163,13 @@ func simplerSetups(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 	edit(func(s *scenarios.Scenario) {
 		n := &s.Network
 		n.Jitter, n.JitterTime, n.Loss, n.Duplicate, n.Reorder = 0, 0, 0, 0, 0
-		n.Congestion, n.KeepWindow = false, false
+		removeCongestion(s)
 		spec.RemoveRates(s)
 	})
 	edit(func(s *scenarios.Scenario) { s.Network.Loss, s.Network.Duplicate, s.Network.Reorder = 0, 0, 0 })
 	edit(func(s *scenarios.Scenario) { s.Network.Jitter, s.Network.JitterTime = 0, 0 })
 	edit(spec.RemoveRates)
-	edit(func(s *scenarios.Scenario) { s.Network.Congestion, s.Network.KeepWindow = false, false })
+	edit(removeCongestion)
 	edit(func(s *scenarios.Scenario) {
 		for i := range s.Groups {
 			s.Groups[i].Kernel, s.Groups[i].Then = 0, 0
@@ -307,3 +307,7 @@ func (s *shrinker) withWaivers(p *scenarios.PlanFile, out *Shrunk) *scenarios.Pl
 
 // noShare is a required share that is too small to matter. Zero would select the default.
 const noShare = 1e-12
+
+func removeCongestion(s *scenarios.Scenario) {
+	s.Network.Congestion, s.Network.KeepWindow, s.Network.Unreliable = false, false, ""
+}

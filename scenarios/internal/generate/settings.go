@@ -78,6 +78,9 @@ func (x *draft) network() spec.Network {
 	if n.Congestion && x.Version >= 4 {
 		n.TabTimeout = spec.BrowserTimeout
 	}
+	if n.Congestion && x.Version >= 7 {
+		n.Unreliable = spec.SharedWindow
+	}
 	if n.Kind == "fixed" {
 		n.Latency = x.Time("latency", time.Millisecond, 200*time.Millisecond)
 	}

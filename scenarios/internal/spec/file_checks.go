@@ -101,6 +101,7 @@ func warnOfIgnored(s *Scenario, doc *yamlfile.Document) {
 	ignored("network.downlinks", s.Network.Congestion, "it applies only with congestion: true")
 	ignored("network.downlinks", !CarriesPackets(&s.Network) || s.Network.Downlinks != BurstyDownlinks, "with granularity: packets, downlinks are strict")
 	ignored("network.granularity", followsBrowsers(&s.Network), "it applies only with congestion: true and transport: webrtc")
+	ignored("network.unreliable", s.Network.Congestion, "it applies only with congestion: true")
 	ignored("network.transport", s.Network.Congestion, "it applies only with congestion: true")
 	for i, g := range s.Groups {
 		at := itemPath("groups", i)

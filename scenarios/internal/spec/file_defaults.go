@@ -50,6 +50,7 @@ func FileDefaults() []FileDefault {
 		{"network", "", []string{"kind"}, "matrix if there is a file, fixed if there is a latency, otherwise regions", defaultNetworkKind},
 		{"network", "", []string{"transport"}, "webrtc, unless keep_window is set", func(s *Scenario, _ any) any { return defaultTransport(&s.Network) }},
 		{"network", "", []string{"tab_timeout"}, "3s", func(s *Scenario, _ any) any { return defaultTabTimeout(&s.Network) }},
+		{"network", "", []string{"unreliable"}, "shared", func(s *Scenario, _ any) any { return defaultUnreliable(&s.Network) }},
 
 		{"work", "", []string{"groups", "givers", "writers", "requesters"}, "every honest group with the role member or above, or with a command",
 			groups(func(g *Group) bool { return slices.Index(Roles(), g.Role) >= 1 || len(g.Command) > 0 })},
@@ -175,6 +176,7 @@ func normalize(s *Scenario) {
 	choose(&s.Network.Transport, Transports())
 	choose(&s.Network.Downlinks, DownlinkModels())
 	choose(&s.Network.Granularity, Granularities())
+	choose(&s.Network.Unreliable, UnreliableModels())
 	choose(&s.Topology, Topologies())
 	choose(&s.Network.Times, LatencyTimes())
 	s.Network.Unit = cmp.Or(latencyfile.UnitName(s.Network.Unit), s.Network.Unit)

@@ -69,6 +69,9 @@ func Apply(s Scenario, set map[string]string) (Scenario, error) {
 	if !hadCongestion && s.Network.Transport == "" { // a plan's overrides are applied again, and must leave it its transport
 		s.Network.Transport = defaultTransport(&s.Network)
 	}
+	if !hadCongestion && s.Network.Unreliable == "" {
+		s.Network.Unreliable = defaultUnreliable(&s.Network)
+	}
 	if !followedBrowsers && s.Network.TabTimeout == 0 {
 		s.Network.TabTimeout = defaultTabTimeout(&s.Network)
 	}
@@ -111,6 +114,8 @@ func keys(s *Scenario) []key {
 		congestionSetting(&s.Network), setCongestion)
 	add("transport", "with congestion control, webrtc: tabs follow Chromium and beacons pion; rfc4960: all hosts follow the RFC",
 		transportSetting(&s.Network), setTransport)
+	add(UnreliableKey, "with congestion control, shared: unreliable messages wait for the window too; bypass: they are sent at once",
+		unreliableSetting(&s.Network), setUnreliable)
 	add("sealed", "shared or joined: seal every space in that mode; off: seal none", "as in the charters", setSealed)
 	add(excuses.Key, "excuses of checkers to turn off, as --no-excuse does; none: allow all", noExcuseSetting(s), setNoExcuse)
 	add(conformance.Key, "conformance rules that fail the run, as with --enforce: all, none or their ids", enforceSetting(s), setEnforce)
@@ -146,7 +151,7 @@ func keys(s *Scenario) []key {
 	}
 	add("validation", "CPU time that a node spends on each operation from a peer before it forwards it", s.Node.Validation, setValidation)
 	if External(s) {
-		general := []string{ChecksKey, "duration", "sample", "fanout", "latency", "loss", "bandwidth", "congestion", "transport"}
+		general := []string{ChecksKey, "duration", "sample", "fanout", "latency", "loss", "bandwidth", "congestion", "transport", UnreliableKey}
 		all = slices.DeleteFunc(all, func(k key) bool { return !slices.Contains(general, k.Name) })
 	}
 	for _, o := range workload.Options(s.workloads()) {

@@ -192,6 +192,8 @@ type Network struct {
 
 	Granularity string `yaml:"granularity,omitempty"` // with the transport webrtc: messages, or packets to add needless retransmissions, ICE's consent checks and finite queues on downlinks, which matter on slow links; empty means messages
 
+	Unreliable string `yaml:"unreliable,omitempty"` // with Congestion: shared if unreliable messages wait for the same window as reliable ones, or bypass if they are sent at once; empty means bypass
+
 	NAT         netsim.NATShares `yaml:"nat,omitempty"`         // fractions of hosts behind each type of NAT; needs signaling
 	Connections int              `yaml:"connections,omitempty"` // needs signaling: connection limit of a browser; 0 means 500
 

@@ -36,6 +36,30 @@ const (
 	ByPackets  = "packets"
 )
 
+// The values of Network.Unreliable. Stored plans and released generators name none, and mean BypassWindow. A file or --set that
+// turns on congestion control fills in SharedWindow.
+const (
+	SharedWindow = "shared"
+	BypassWindow = "bypass"
+)
+
+// UnreliableKey is the setting for Network.Unreliable. The records of a build that has only BypassWindow lack it.
+const UnreliableKey = "unreliable"
+
+// UnreliableModels returns the values of Network.Unreliable.
+func UnreliableModels() []string { return []string{SharedWindow, BypassWindow} }
+
+// SharesWindow reports whether a network's unreliable messages wait for the congestion window.
+func SharesWindow(n *Network) bool { return n.Congestion && n.Unreliable == SharedWindow }
+
+// defaultUnreliable returns the model that a user gets without naming one.
+func defaultUnreliable(n *Network) string {
+	if n.Congestion {
+		return SharedWindow
+	}
+	return ""
+}
+
 // Granularities returns the values of Network.Granularity.
 func Granularities() []string { return []string{ByMessages, ByPackets} }
 
@@ -97,6 +121,10 @@ func withExplicitTransport(n Network) Network {
 	if n.Downlinks == StrictDownlinks {
 		n.Downlinks = ""
 	}
+	n.Unreliable = cmp.Or(n.Unreliable, BypassWindow)
+	if !n.Congestion || n.Unreliable == SharedWindow {
+		n.Unreliable = ""
+	}
 	return n
 }
 
@@ -110,6 +138,9 @@ func checkTransport(n *Network) error {
 	if n.Granularity != "" && !slices.Contains(Granularities(), n.Granularity) {
 		return NotOneOf("network.granularity", n.Granularity, Granularities())
 	}
+	if n.Unreliable != "" && !slices.Contains(UnreliableModels(), n.Unreliable) {
+		return NotOneOf("network.unreliable", n.Unreliable, UnreliableModels())
+	}
 	if n.Transport == "" || slices.Contains(Transports(), n.Transport) {
 		return nil
 	}
@@ -122,6 +153,22 @@ func transportSetting(n *Network) string {
 		return cmp.Or(n.Transport, RFC4960)
 	}
 	return cmp.Or(n.Transport, WebRTC)
+}
+
+// unreliableSetting returns the model that a network has, or would get from --set congestion=on.
+func unreliableSetting(n *Network) string {
+	if n.Congestion {
+		return cmp.Or(n.Unreliable, BypassWindow)
+	}
+	return cmp.Or(n.Unreliable, SharedWindow)
+}
+
+func setUnreliable(s *Scenario, v string) error {
+	s.Network.Unreliable = yamlfile.Match(v, UnreliableModels())
+	if s.Network.Unreliable == "" {
+		return fmt.Errorf("%q must be %s or %s", v, SharedWindow, BypassWindow)
+	}
+	return nil
 }
 
 func setTransport(s *Scenario, v string) error {

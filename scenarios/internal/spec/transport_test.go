@@ -94,6 +94,44 @@ func TestTabTimeout(t *testing.T) {
 	}
 }
 
+func TestUnreliable(t *testing.T) {
+	for _, c := range []struct {
+		network string
+		stored  bool // it names no model, like a plan of v0.7
+		shares  bool
+	}{
+		{"congestion: true", false, true},
+		{"congestion: true, transport: rfc4960", false, true},
+		{"loss: 0", false, true},
+		{"congestion: true, unreliable: Bypass", false, false},
+		{"congestion: true", true, false},
+	} {
+		s, err := readText("work: [{kind: chat}]\nnetwork: {" + c.network + "}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.stored {
+			s.Network.Unreliable = ""
+		}
+		s, err = Apply(s, map[string]string{"congestion": "on"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := s.YAML()
+		if err != nil {
+			t.Fatal(err)
+		}
+		again, err := readText(string(text))
+		if err != nil || SharesWindow(&s.Network) != c.shares || SharesWindow(&again.Network) != c.shares {
+			t.Errorf("%+v: got %+v after printing: %v", c, again.Network, err)
+		}
+	}
+	_, err := readText("work: [{kind: chat}]\nnetwork: {congestion: true, unreliable: fast}")
+	if err == nil || !strings.Contains(err.Error(), "s.yaml:2") || !strings.Contains(err.Error(), "bypass") {
+		t.Errorf("an unknown model: %v", err)
+	}
+}
+
 func TestGranularity(t *testing.T) {
 	for network, want := range map[string]bool{
 		"congestion: true":                                           false,

@@ -173,7 +173,7 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, from, to int) ([
 		var err error
 		pairs[i].before, err = r.runEarlier(running, file, set, filepath.Join(dir, fmt.Sprint(i)))
 		if err == nil {
-			pairs[i].after, err = r.runCurrent(b.Scenario, set)
+			pairs[i].after, err = r.runCurrent(withModelOf(pairs[i].before, b.Scenario), set)
 		}
 		if err != nil {
 			abort(err)
@@ -183,6 +183,15 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, from, to int) ([
 		return nil, errors.New(r.whyStopped(ctx))
 	}
 	return pairs, context.Cause(running)
+}
+
+// withModelOf returns a scenario whose unreliable messages bypass the window if they do in the earlier build, so that the gate
+// compares the nodes and not the models of the network.
+func withModelOf(earlier *results.Record, s scenarios.Scenario) scenarios.Scenario {
+	if spec.SharesWindow(&s.Network) && settingOf(earlier, spec.UnreliableKey) == "" {
+		s.Network.Unreliable = spec.BypassWindow
+	}
+	return s
 }
 
 // saveBenchmark writes a built-in scenario for the earlier build. It stays in Out, so that a user can run it too.

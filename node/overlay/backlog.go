@@ -29,7 +29,7 @@ func (o *Overlay) NoteUnstored() { o.unstoredAt = o.now }
 func (o *Overlay) NoteStored() {
 	o.NoteBacklog()
 	o.storedAt = o.now
-	if o.isLeaf {
+	if o.access.up.IsOutrun() {
 		o.access.up.AssumeSlow(o.now)
 	}
 }

@@ -52,7 +52,7 @@ func (q *Quorums) noteProgress(r *round, now time.Duration) {
 
 // leadOf returns the beacon that is sent a space's backlog first, or 0 if all chosen beacons are sent all of it.
 func (q *Quorums) leadOf(s *space, quorum []step.Addr) step.Addr {
-	if len(quorum) < 2 || q.hasOneRound() || !s.hasBacklog() {
+	if len(quorum) < 2 || q.hasOneRound() || !s.hasBacklog() || !q.host.Uplink.IsOutrun() {
 		return 0
 	}
 	return quorum[0]

@@ -50,11 +50,12 @@ func (w *slowWires) advance(q *Quorums, out *step.Effects) {
 	w.now += 50 * time.Millisecond
 }
 
-// forcedLeaf is an overlay that is always a leaf.
+// forcedLeaf is an overlay that is always a leaf, and has a long backlog.
 type forcedLeaf struct{ *overlay.Overlay }
 
 func newForcedLeaf(o *overlay.Overlay) forcedLeaf {
 	o.Uplink().SetMode(flow.Leaf)
+	o.Uplink().AddUnstored(1 << 30)
 	return forcedLeaf{o}
 }
 

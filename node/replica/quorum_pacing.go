@@ -108,7 +108,7 @@ func (q *Quorums) patience(s *space, now time.Duration) time.Duration {
 	switch {
 	case !q.host.pace().NoSpares:
 		return timing.Retry
-	case s.hasBacklog(), q.host.Uplink.HasBeenSlow(now):
+	case s.hasBacklog() && q.host.Uplink.IsOutrun(), q.host.Uplink.HasBeenSlow(now):
 		return timing.LongestWait / 2
 	}
 	return timing.QuorumRound / 2

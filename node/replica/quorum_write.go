@@ -118,6 +118,7 @@ func (q *Quorums) tryFinishWrite(r *round, now time.Duration, out *step.Effects)
 }
 
 func (q *Quorums) reportDurable(p *pendingWrite, by []step.Addr, out *step.Effects) {
+	q.host.Uplink.AddUnstored(-len(p.entry.Op.Bytes))
 	n := out.Note(step.NoteDurable)
 	n.Op = p.entry.Op.ID
 	for _, b := range by {

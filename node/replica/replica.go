@@ -97,6 +97,7 @@ func New(cfg Config, o *overlay.Overlay) *Replica {
 // Saved starts collecting receipts for an own operation.
 func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now time.Duration, out *step.Effects) {
 	p := &pendingWrite{entry: e, space: space, request: request, savedAt: now}
+	r.overlay.Uplink().AddUnstored(len(e.Op.Bytes))
 	if r.quorums.enqueue(p) {
 		return
 	}
@@ -115,6 +116,7 @@ func (r *Replica) Saved(space op.SpaceID, e *journal.Entry, request uint64, now 
 // Recovered takes the own operations from earlier boots that may lack receipts, in the order in which they were saved.
 func (r *Replica) Recovered(own []*journal.Entry) {
 	for _, e := range own {
+		r.overlay.Uplink().AddUnstored(len(e.Op.Bytes))
 		if !r.quorums.enqueue(&pendingWrite{entry: e, recovered: true}) {
 			r.backlog = append(r.backlog, e)
 		}
@@ -360,6 +362,7 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 			continue
 		}
 		delete(r.own, id)
+		r.overlay.Uplink().AddUnstored(-len(p.entry.Op.Bytes))
 		r.durableAt[p.space] = r.overlay.Now()
 		n := out.Note(step.NoteDurable)
 		n.Op = id

@@ -123,7 +123,7 @@ func (p *Path) check(g gate, now time.Duration) (isOpen bool, reason wait.Reason
 	case shortBacklog: // data that can wait then does, even on an idle path
 		return a.backlog(now) <= 2*queueTarget, wait.LinkBacklog
 	case unreserved:
-		return !a.IsReserved(now) || now >= a.files.shareAt, wait.OperationsFirst
+		return !a.IsReserved(now) || a.isShareDue(now), wait.OperationsFirst
 	case fileTurn:
 		return p.hasTurn(now), wait.FileTurn
 	case unblocked:

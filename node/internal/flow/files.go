@@ -18,7 +18,8 @@ const (
 // fileShare decides which chunks may use a slow link.
 type fileShare struct {
 	reservedUntil time.Duration // for operations
-	shareAt       time.Duration // when a chunk may go nevertheless
+	chunkAt       time.Duration // when the last chunk was sent on a slow link
+	chunkBytes    int
 
 	holder              *Path // of the turn; may be nil
 	turnSince, lastSend time.Duration
@@ -58,9 +59,15 @@ func (p *Path) NoteChunk(bytes int, now time.Duration) {
 	case a.takesTurns(now):
 		f.brokenAt = now
 	}
-	if a.hasLimit(now) { // the limit is a peak, which a leaf's windows may not reach
-		f.shareAt = now + leastShare*transferTime(bytes, min(a.limit, max(a.rate, 2*MinRate)))
+	if a.hasLimit(now) {
+		f.chunkAt, f.chunkBytes = now, bytes
 	}
+}
+
+// isShareDue reports whether a chunk may go although the link is reserved. The pause follows the rate that is known now, since the
+// last chunk may have been the first to show it. The limit is a peak, which a leaf's windows may not reach.
+func (a *Access) isShareDue(now time.Duration) bool {
+	return now >= a.files.chunkAt+leastShare*transferTime(a.files.chunkBytes, min(a.limit, max(a.rate, 2*MinRate)))
 }
 
 // IsFilledWithoutTurns reports whether a slow link, which is too fast for turns, is expected to stay busy until the

@@ -58,3 +58,19 @@ func TestWaitingPeerGetsAChunkDuringATurn(t *testing.T) {
 		t.Errorf("the peer that has the turn got %d chunks, and the other %d", chunks[0], chunks[1])
 	}
 }
+
+// TestChunkShowsThatALinkIsFast: the pause behind a chunk was computed for the slowest link, and must end once the chunk has refuted that.
+func TestChunkShowsThatALinkIsFast(t *testing.T) {
+	l := &line{rate: 10_000_000, roundTrip: 100 * time.Millisecond, now: time.Second}
+	p := l.paths(1)[0]
+	l.AssumeSlow(l.now)
+	l.Reserve(l.now)
+	if !takeChunk(p, l.now) || p.Allows(Chunks, l.now+time.Second) {
+		t.Fatal("a link that is taken for slow must allow one chunk, and no second")
+	}
+	l.send(p, chunk)
+	l.answerNext()
+	if !p.Allows(Chunks, l.now+time.Second) {
+		t.Error("the next chunk still waits")
+	}
+}

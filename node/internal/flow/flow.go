@@ -59,6 +59,7 @@ type Access struct {
 	busy      []*Path // includes all with requests under way
 	budget    linkBudget
 	mode      Mode
+	unstored  int // bytes; see AddUnstored
 
 	delay, delayAt time.Duration // of small requests, and when that was measured
 	rate           int64         // in bytes per second; 0 if it has not been measured

@@ -98,6 +98,13 @@ func (f *forecast) hasLimit(now time.Duration) bool {
 // HasBeenSlow reports whether the link has been found slow in the last minutes, even if it is idle now.
 func (a *Access) HasBeenSlow(now time.Duration) bool { return a.hasLimit(now) }
 
+// AddUnstored counts the bytes of own writes that begin to wait for other hosts, or with a negative number those that are durable.
+func (a *Access) AddUnstored(bytes int) { a.unstored = max(a.unstored+bytes, 0) }
+
+// IsOutrun reports whether a leaf's waiting writes are more than its link has been seen to carry promptly. Only then may it take the link
+// for slow without proof. Their number says nothing about the link, since writes also pile up while a peer is away.
+func (a *Access) IsOutrun() bool { return a.mode == Leaf && a.unstored >= a.window.proven() }
+
 // AssumeSlow treats the link as one that has been slow, until answers show a higher rate. The windows of a leaf prevent the queue that
 // would prove it, and files would then take as much of the link as operations.
 func (a *Access) AssumeSlow(now time.Duration) {

@@ -111,3 +111,18 @@ func TestSteadyPushesNeverWaitOnAFastLink(t *testing.T) {
 		t.Errorf("%d probes on %d paths in 3 s", probes, len(paths))
 	}
 }
+
+func TestOnlyBytesOutrunALink(t *testing.T) {
+	l := &line{rate: 10_000_000, roundTrip: 100 * time.Millisecond, now: time.Second}
+	l.SetMode(Leaf)
+	if l.AddUnstored(SlowWindow / 2); l.IsOutrun() {
+		t.Error("writes that fit the slowest link's window count as a backlog")
+	}
+	if l.AddUnstored(4 * SlowWindow); !l.IsOutrun() {
+		t.Error("several windows of writes are no backlog for a link that has shown no rate")
+	}
+	l.send(l.paths(1)[0], SlowWindow)
+	if l.answerNext(); l.IsOutrun() {
+		t.Error("they still are after the link has shown that it carries them within a second")
+	}
+}

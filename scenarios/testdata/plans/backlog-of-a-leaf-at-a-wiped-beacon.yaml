@@ -1,5 +1,5 @@
-# A leaf with a backlog sends it to one beacon first, which has just lost its disk. The beacon that replaces it gets the oldest write only
-# after the chain's delay (availability/quorum-serves).
+# A leaf has many small writes, and one of its beacons has just lost its disk. The beacon that replaces it must get them without the
+# delay that a slow link's backlog would have (availability/quorum-serves).
 lgos-sim-plan: 1
 seed: 1502830018211294
 nodes: 6

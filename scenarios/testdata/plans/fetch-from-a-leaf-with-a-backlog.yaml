@@ -1,5 +1,5 @@
-# A leaf whose writes wait for a host that was cut off takes its fast link for slow, and holds a file's chunks back until the reader gives
-# up (convergence/file-fetch-served).
+# A leaf's few small writes wait for a host that was cut off. It must not take its fast link for slow, and hold a file's chunks back until
+# the reader gives up (convergence/file-fetch-served).
 lgos-sim-plan: 1
 seed: 3876395716433768
 nodes: 3

@@ -11,6 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/module"
 	"github.com/lifegraph-os/lgos-sim/node/internal/voting"
+	"github.com/lifegraph-os/lgos-sim/node/internal/wait"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
 	"github.com/lifegraph-os/lgos-sim/node/step"
@@ -38,11 +39,22 @@ func (h host) SendDirect(peer step.Addr, log *journal.Log, topic string, channel
 		return false
 	}
 	class := classOf(topic, channel, len(body))
-	if !l.Upload().Allows(class, n.now.Mono) {
+	path := l.Upload()
+	switch path.Wait(class, n.now.Mono) {
+	case wait.None:
+	case wait.VoiceConnection: // the last gate, so all others are open
+		l = n.overlay.BulkLink(l, n.out)
+	default:
 		return false
 	}
-	if class == flow.Chunks {
-		l.Upload().NoteChunk(len(body), n.now.Mono)
+	if l == nil {
+		return false
+	}
+	switch class {
+	case flow.Voice:
+		path.NoteVoice(n.now.Mono)
+	case flow.Chunks:
+		path.NoteChunk(len(body), n.now.Mono)
 	}
 	if !n.overlay.GrantsDirect(l, len(body)+directOverhead) {
 		return false

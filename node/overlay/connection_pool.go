@@ -93,10 +93,10 @@ func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	return false
 }
 
-// LinkTo returns the link on which a peer was last heard, which may not be open yet, or nil if there is none.
+// LinkTo returns the link on which a peer was last heard, which may not be open yet, or nil if there is none. A bulk link comes last.
 func (o *Overlay) LinkTo(p step.Addr) (link *Link) {
 	for _, l := range o.links {
-		if l.Peer == p && (link == nil || l.lastHeard > link.lastHeard) {
+		if l.Peer == p && (link == nil || link.isBulk || !l.isBulk && l.lastHeard > link.lastHeard) {
 			link = l
 		}
 	}

@@ -10,6 +10,7 @@ import (
 // One lost packet holds up the whole reliable channel for two round trips. For a very distant peer, even the earliest probe leaves
 // no time for that. A longer timeout would delay noticing every crash at that distance, even on a network that loses nothing.
 // So such a peer also gets heartbeats, and echoes them. Both use the unreliable channel, where a loss holds up nothing.
+// They would still wait behind a chunk for several round trips, so they count as flow.Voice, which chunks keep away from.
 //
 // The protocol has no frame for this. A heartbeat is a Shuffle without peers, whose path is too long for a walk. Older releases
 // ignore it. The path's first entry is the time of sending, and the echo is the same frame as a reply.
@@ -49,7 +50,12 @@ func (o *Overlay) sendHeartbeatIfDistant(l *Link, out *step.Effects) {
 	l.heartbeats.nextAt = o.now + heartbeatGap
 	path := make([]step.Addr, passiveWalk)
 	path[0] = o.heartbeatStamp(l)
-	o.Send(l, step.Unreliable, &wire.Shuffle{Space: l.Shared[0], Path: path}, out)
+	o.sendHeartbeat(l, &wire.Shuffle{Space: l.Shared[0], Path: path}, out)
+}
+
+func (o *Overlay) sendHeartbeat(l *Link, f *wire.Shuffle, out *step.Effects) {
+	l.Upload().NoteVoice(o.now)
+	o.Send(l, step.Unreliable, f, out)
 }
 
 // onHeartbeat echoes a heartbeat, or measures an echo. The sender need not be a neighbour, since it may be a leaf. Heartbeats
@@ -59,7 +65,7 @@ func (o *Overlay) onHeartbeat(l *Link, f *wire.Shuffle, out *step.Effects) {
 	case o.sharedView(l, f.Space) == nil:
 	case !f.Reply:
 		if o.allowsWalk(l) {
-			o.Send(l, step.Unreliable, &wire.Shuffle{Space: f.Space, Reply: true, Path: f.Path}, out)
+			o.sendHeartbeat(l, &wire.Shuffle{Space: f.Space, Reply: true, Path: f.Path}, out)
 		}
 	case l.heartbeats.nextAt != 0:
 		l.heartbeats.roundTrip = time.Duration(o.heartbeatStamp(l)-f.Path[0]) * time.Millisecond

@@ -32,6 +32,7 @@ type Link struct {
 	up             bool
 	since          time.Duration // when it came up
 	duplicate      bool          // another open link leads to the same peer
+	isBulk         bool          // this end has dialled it for chunks; see BulkLink
 	credit         int           // bytes that may still be sent before the next Drained
 	paths          paths
 

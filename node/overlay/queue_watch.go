@@ -6,6 +6,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+	"github.com/lifegraph-os/lgos-sim/node/internal/wait"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
@@ -147,12 +148,20 @@ func (o *Overlay) MayBeQueued(sentAt time.Duration) bool {
 //
 // Once a queue outlasts the retransmission timeout, every connection with data under way sends that data again and again. A few small
 // frames on each then keep the link full of copies for good, and every further connection adds its keep-alive checks.
-func (o *Overlay) IsJammed() bool {
-	if o.now < o.queue.provenUntil { // a new leaf would otherwise dial the peers again that it has just dismissed
-		return true
+func (o *Overlay) IsJammed() bool { return o.JamWait().Reason != wait.None }
+
+// JamWait returns the wait of whatever IsJammed holds back, or none.
+func (o *Overlay) JamWait() wait.Wait {
+	q := &o.queue
+	switch isLate := q.isOverdue(o.now) && o.now < q.dueAt+longestJam; {
+	case o.now < q.provenUntil: // a new leaf would otherwise dial the peers again that it has just dismissed
+		return wait.Wait{Reason: wait.LeafJammed, Since: o.leafSince}
+	case o.mode() == flow.Mesh || !isLate || !slices.ContainsFunc(o.links, o.isWatched):
+		return wait.Wait{}
+	case q.state == allLate:
+		return wait.Wait{Reason: wait.Jammed, Since: q.lateSince}
 	}
-	isLate := o.queue.isOverdue(o.now) && o.now < o.queue.dueAt+longestJam
-	return o.mode() != flow.Mesh && isLate && slices.ContainsFunc(o.links, o.isWatched)
+	return wait.Wait{Reason: wait.LeafJammed, Since: q.dueAt}
 }
 
 // isOverdue reports whether no probe has been answered in time.

@@ -25,6 +25,7 @@ type budget struct {
 	frames, walks, wantBytes bucket
 	signals                  bucket // signals relayed to the peer
 	directBytes              bucket // sent to the peer
+	bulkDials                bucket // to the peer
 	waste
 }
 

@@ -9,19 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 
-// JamWait returns the wait of whatever IsJammed holds back, or none.
-func (o *Overlay) JamWait() wait.Wait {
-	switch {
-	case !o.IsJammed():
-		return wait.Wait{}
-	case o.now < o.queue.provenUntil:
-		return wait.Wait{Reason: wait.LeafJammed, Since: o.leafSince}
-	case o.isLeaf:
-		return wait.Wait{Reason: wait.LeafJammed, Since: o.queue.dueAt}
-	}
-	return wait.Wait{Reason: wait.Jammed, Since: o.queue.lateSince}
-}
-
 // ReachWait returns why Reach yields no link to a peer that is open for a space, or none if it does.
 func (o *Overlay) ReachWait(p step.Addr, space op.SpaceID) wait.Wait {
 	switch l := o.LinkTo(p); {

@@ -124,6 +124,11 @@
   mutants: [link-budget-files-ignore-calls]
   test: TestChunksYieldToACall
 
+- defence: Chunks keep off a connection that carries voice or heartbeats.
+  file: node/overlay/bulk_link.go
+  mutants: [link-budget-chunks-beside-voice]
+  test: TestChunksLeaveTheLinkOfHeartbeats
+
 - defence: The idle spaces of a connection take turns to poll.
   file: node/internal/flow/budget.go
   mutants: [link-budget-polls-in-every-space]

@@ -48,6 +48,14 @@ func (a *Access) SetCall(hasCall bool) { a.budget.hasCall = hasCall }
 // HasCall reports whether the node takes part in a call. Each chunk must then be a request of the kind Block, also one that is pushed.
 func (a *Access) HasCall() bool { return a.budget.hasCall }
 
+// NoteVoice records that a frame of the class Voice uses the path.
+func (p *Path) NoteVoice(now time.Duration) { p.voiceAt = now }
+
+// carriesVoice reports whether the next frame of voice may take the path. In a call that may follow any pause.
+func (p *Path) carriesVoice(now time.Duration) bool {
+	return p.voiceAt != 0 && (p.access.budget.hasCall || now < p.voiceAt+timing.LongestSilence)
+}
+
 // updateBudget takes the answer to a request.
 func (p *Path) updateBudget(r *Request, delay, now time.Duration) {
 	switch r.key.Kind {

@@ -13,18 +13,18 @@ type Class uint8
 
 // The classes, the most urgent first. table argues their order.
 const (
-	Voice         Class = iota
-	Control             // rights, and small frames that ask or answer
-	TypedWrites         // the first requests for a write's receipts, while few writes wait
-	BurstWrites         // the same, while many do
-	RetriedWrites       // later requests, while few writes wait
-	BacklogWrites       // the same, while many do
-	SecondCopies        // of the only write round that a space may have open
-	Rounds              // other writes to beacons
-	Pushes              // of the broadcast
-	ResumedPacks        // of a pull that is being answered, beside others
-	Packs               // of any other pull
-	Inputs              // requests for the data of a task, beyond the first
+	Voice         Class = iota // and heartbeats
+	Control                    // rights, and small frames that ask or answer
+	TypedWrites                // the first requests for a write's receipts, while few writes wait
+	BurstWrites                // the same, while many do
+	RetriedWrites              // later requests, while few writes wait
+	BacklogWrites              // the same, while many do
+	SecondCopies               // of the only write round that a space may have open
+	Rounds                     // other writes to beacons
+	Pushes                     // of the broadcast
+	ResumedPacks               // of a pull that is being answered, beside others
+	Packs                      // of any other pull
+	Inputs                     // requests for the data of a task, beyond the first
 	ChunkRequests
 	Chunks
 	SpareRequests // for what another source owes already
@@ -53,6 +53,7 @@ const (
 	fairWindow
 	inputWindow
 	promptProbes
+	noVoice
 )
 
 // table returns the gates that each class must pass in each Mode.
@@ -66,6 +67,9 @@ const (
 //   - Pushes and packs carry what other peers have too, so a delay loses nothing.
 //   - A file is large, and useless without the operation that names it. It keeps a small share, or its download would give up.
 //   - Spare requests only save time on an idle link, and the next caret replaces one that is dropped.
+//
+// The channels of one connection also share its congestion window, and take turns by whole messages. A single chunk there holds up
+// voice for round trips, however fast the link is, so no window is small enough. The sender must find it another connection.
 //
 // A leaf's writes keep only to shared windows, since its own pulls would shrink those of its paths. Polls have no row: they get
 // a fixed share (IsPollDue). The overlay adds the limits of a connection, which are its send credit and, for files, a jam.
@@ -86,7 +90,7 @@ func table() [classes][modes]gate {
 		Packs:         always(backlog | packWindow),
 		Inputs:        always(inputWindow),
 		ChunkRequests: always(callWindow | fairWindow),
-		Chunks:        always(callWindow | shortBacklog | unreserved | fileTurn),
+		Chunks:        always(callWindow | shortBacklog | unreserved | fileTurn | noVoice),
 		SpareRequests: always(noQueue),
 		Carets:        always(promptProbes),
 	}
@@ -152,6 +156,8 @@ func (p *Path) check(g gate, now time.Duration) (isOpen bool, reason wait.Reason
 		return !p.isLimited(now) || p.fitsFairWindow(now), wait.DownloadWindow
 	case promptProbes: // the sender must follow each frame with a probe, unless one is under way
 		return p.answersWithin(cmp.Or(p.leastDelay, PromptDelay), caretQueue, now), wait.PathWindow
+	case noVoice:
+		return !p.carriesVoice(now), wait.VoiceConnection
 	}
 	panic("flow: a gate without a condition")
 }

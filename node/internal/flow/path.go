@@ -50,6 +50,7 @@ type Path struct {
 	distance   distance
 	budget     pathBudget
 	lastSentAt time.Duration // of a request
+	voiceAt    time.Duration // of the last frame of voice; 0 if there has been none
 
 	window     int  // bytes that may be in flight
 	hasQueued  bool // an answer has met a queue, so the window has been fitted to a rate

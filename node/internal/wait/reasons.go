@@ -31,6 +31,7 @@ const (
 	LinkBacklog
 	OperationsFirst
 	FileTurn
+	VoiceConnection
 
 	// The way of operations.
 	SpaceMissing
@@ -127,6 +128,7 @@ func table() [reasons]entry {
 		LinkBacklog:     {"link-backlog", step.AwaitsRoom, "internal/flow/classes.go", "holds back chunks for {peer}, since it expects its uplink to stay busy"},
 		OperationsFirst: {"operations-first", step.AwaitsRoom, "internal/flow/files.go", "holds back chunks for {peer}, since operations go first on its slow uplink"},
 		FileTurn:        {"file-turn", step.AwaitsRoom, "internal/flow/files.go", "holds back chunks for {peer}, since another peer has the turn on its slow uplink"},
+		VoiceConnection: {"voice-connection", step.AwaitsConnection, "overlay/bulk_link.go", "has no room for chunks on a second connection to {peer}, and voice or heartbeats use the first"},
 
 		SpaceMissing:     {"space-missing", step.AwaitsRule, "waits.go", "does not replicate the space"},
 		OperationMissing: {"operation-missing", step.AwaitsWork, "waits.go", "lacks the operation"},

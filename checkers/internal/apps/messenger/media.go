@@ -74,6 +74,8 @@ type mediaOracle struct {
 	hearings  []*hearing
 	arrivals  []arrival
 
+	firstScenes map[*model.Request]func() (*apps.Scene, string) // see noteListener
+
 	playerOf  map[*model.Request]*player
 	players   []*player
 	playbacks []*playback
@@ -115,6 +117,7 @@ func newMediaOracle(env apps.Env, t *report.Table) apps.Oracle {
 		secrets: map[sim.HostID]map[secret]bool{}, sampler: map[string]*container.Sampler{}, spoken: map[frameID][]byte{},
 		nextDue: map[[2]apps.ID]time.Duration{}, listeners: map[*model.Request]map[apps.ID]*hearing{},
 		playerOf: map[*model.Request]*player{}, captions: newCaptionHistory(), crashes: map[sim.HostID][]time.Duration{},
+		firstScenes: map[*model.Request]func() (*apps.Scene, string){},
 	}
 	return apps.Oracle{
 		OnReply: o.onReply, OnApplied: o.onApplied, OnDirectFrame: o.onFrame, OnJob: o.onJob, OnCommit: o.onCommit, Finish: o.finish,

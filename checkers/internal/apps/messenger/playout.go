@@ -91,6 +91,7 @@ func (p *playback) add(frame apps.Values) (earliest time.Duration) {
 
 // onPlayout checks one reply to play_call.
 func (o *mediaOracle) onPlayout(e *sim.Event, r *model.Request, got apps.Values) {
+	o.noteListener(e, r)
 	now := micros(got.Int("now"))
 	p := o.playerOf[r]
 	if p == nil {

@@ -96,17 +96,49 @@ func (o *mediaOracle) onVoiceFrame(e *sim.Event, channel step.Channel, space dec
 	o.expect(o.audience, e, space, "sent voice between streams that do not both take part in a call", betweenParticipants(from, to))
 }
 
-// expectListener samples the claim that the user takes part in the call that a request names.
+// ownStream returns the stream with which the scene's user takes part in a call.
+func ownStream(s *apps.Scene, call apps.ID) (stream apps.ID, found bool) {
+	if s.Role == 0 || !shows(s, call, "CallSession") {
+		return stream, false
+	}
+	for _, stream := range audience(s, call) {
+		if s.Creator(stream) == s.User {
+			return stream, true
+		}
+	}
+	return stream, false
+}
+
+// noteListener records the state in which a request to listen or to play was first answered.
+func (o *mediaOracle) noteListener(e *sim.Event, r *model.Request) {
+	if o.firstScenes[r] == nil {
+		o.firstScenes[r] = o.CaptureScene(e, r.Space)
+	}
+}
+
+// expectListener samples the claim that the user takes part in the call that a request names, or still has the stream with
+// which it did so when the request began. The two differ for merged calls: a request may name either, and the one that the user
+// has not joined can be invalidated later, which must not silence the other.
 func (o *mediaOracle) expectListener(p *report.Property, e *sim.Event, r *model.Request, complaint string) {
 	o.expect(p, e, r.Space, complaint, func(s *apps.Scene) bool {
-		call := sessionOf(r).call
-		return shows(s, call, "CallSession") &&
-			slices.ContainsFunc(audience(s, call), func(stream apps.ID) bool { return s.Creator(stream) == s.User && s.Role != 0 })
+		named := sessionOf(r).call
+		if _, found := ownStream(s, named); found {
+			return true
+		}
+		first, skip := o.firstScenes[r]()
+		if skip != "" {
+			return true // its stream is unknown
+		}
+		stream, found := ownStream(first, named)
+		joined, _ := first.Target(stream, "in_call", "CallSession")
+		current, stays := ownStream(s, joined)
+		return found && stays && current == stream
 	})
 }
 
 // onHeard checks one reply to listen.
 func (o *mediaOracle) onHeard(e *sim.Event, r *model.Request, got apps.Values) {
+	o.noteListener(e, r)
 	frames, where := got.Maps("frames"), apps.OnRequest(e.Key.At, r)
 	if len(frames) == 0 {
 		return

@@ -87,6 +87,8 @@ func (s *Server) takeBack(r *setup.ReturnRequest) error {
 	switch {
 	case slices.Contains(s.usedFolders(), folder):
 		return nil
+	case s.idleCauseOf(folder) == deleted:
+		return server.ErrDeleted
 	case s.wasRemoved(folder):
 		s.noteIdle(folder, removed, "a member still has this space, whose folder was deleted. To get it back, create the empty folder "+s.pathOf(folder))
 		return &server.Refusal{Why: "the operator has removed this space from the server"}
@@ -114,11 +116,12 @@ func (s *Server) takeBackFromBeaconFiles() {
 	}
 }
 
-// wasRemoved reports whether the operator has deleted the folder of a space.
+// wasRemoved reports whether the operator has deleted the folder of a space, or its founder the space.
 func (s *Server) wasRemoved(folder string) bool {
 	s.granting.Lock()
 	defer s.granting.Unlock()
-	return slices.Contains(s.keys.Founded, folder) && !exists(s.pathOf(folder))
+	_, isDeleted := s.keys.Deleted[folder]
+	return isDeleted || slices.Contains(s.keys.Founded, folder) && !exists(s.pathOf(folder))
 }
 
 // recordFounded adds the spaces that have keys to keys.Founded. Their folders exist by then, so a kill makes none look removed.

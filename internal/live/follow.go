@@ -48,7 +48,7 @@ func (s *Server) keysForFollower(r *setup.FoundedRequest) (setup.Founded, error)
 	if number < 1 || !hmac.Equal(r.Proof, followerProof(seed)) {
 		return setup.Founded{}, errNoFurtherBeacon
 	}
-	reply := setup.Founded{Lost: s.noteLost(r.Have)}
+	reply := setup.Founded{Lost: s.noteLost(r.Have), Deleted: s.deletionsAmong(r.Running)}
 	var lacking []*beaconKeys
 	for _, f := range s.foundedServers() {
 		folder := folderOf(f.space.id)
@@ -82,8 +82,8 @@ func (s *Server) noteLost(folders []string) (lost []string) {
 
 var errNoFurtherBeacon = &server.Refusal{Why: "that is not a further beacon of this space"}
 
-// follow has a further server run each space that is founded on the first, until it closes. It never drops one, since the first
-// server may lack a space only because it was restored from an older backup. It gives such a space back.
+// follow has a further server run each space that is founded on the first, until it closes. It drops one only if its founder
+// has deleted it, since the first server may lack a space because it was restored from an older backup. It gives such a space back.
 func (s *Server) follow(own *beaconKeys) {
 	ctx, cancel := context.WithCancel(context.Background())
 	stopped := make(chan struct{})
@@ -124,12 +124,16 @@ func (s *Server) fetchFounded(ctx context.Context, own *beaconKeys) error {
 	defer cancel()
 	request := setup.FoundedRequest{Beacon: own.Address, Proof: followerProof(own.AddressSeed), Have: s.usedFolders(), Wait: s.knowsAll.Load()}
 	for _, f := range s.foundedServers() {
+		request.Running = append(request.Running, folderOf(f.space.id))
 		if f.returnable == nil {
 			request.Unescrowed = append(request.Unescrowed, folderOf(f.space.id))
 		}
 	}
 	var reply setup.Founded
 	_, err := native.Post(ctx, s.servers[0].URL, setup.FoundedPath, request, &reply)
+	if err == nil {
+		err = s.followDeletions(reply.Deleted)
+	}
 	if err != nil {
 		return err
 	}

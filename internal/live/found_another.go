@@ -29,6 +29,9 @@ func DefaultSpaceLimits() SpaceLimits {
 // maxFounded bounds the work of a signaling handshake, which tries the issuer of each space.
 const maxFounded = 100
 
+// maxDeleted keeps keys.Deleted from growing the first space's serverFile beyond maxKeyFile.
+const maxDeleted = 4000
+
 func (l SpaceLimits) check() error {
 	switch {
 	case l.Total < 0 || l.Total > maxFounded:
@@ -68,7 +71,8 @@ func (o *Options) foundedFiles() setup.FileLimits {
 // foundAnother serves POST /found, for a member whom the route has checked. It stores nothing for an offer. The server's keys
 // for the space derive from the request and from a secret of this process, so it makes the same offer again to check the
 // genesis. That secret must not outlast the process: an old genesis could then found a space again that the operator has removed
-// or a restore has lost, with a beacon that takes itself for new and votes twice.
+// or a restore has lost, with a beacon that takes itself for new and votes twice. For the same reason, a name that a deletion or a
+// renaming has freed gets other keys.
 func (s *Server) foundAnother(r *setup.FoundRequest) (setup.Pending, error) {
 	switch {
 	case s.isFurther():
@@ -82,7 +86,7 @@ func (s *Server) foundAnother(r *setup.FoundRequest) (setup.Pending, error) {
 	defer s.founding.Unlock()
 	founder := op.Key(r.Identity)
 	for _, f := range s.foundedBy(founder) {
-		if f.Name == r.Name && f.space.kind == r.Kind {
+		if f.space.isCalled(r.Name, r.Kind) {
 			return f.answerFounder(founder)
 		}
 	}
@@ -90,7 +94,7 @@ func (s *Server) foundAnother(r *setup.FoundRequest) (setup.Pending, error) {
 	if err != nil {
 		return setup.Pending{}, err
 	}
-	seed := s.offers.derive(fmt.Sprintf("space %s %s %q", founder, r.Kind, r.Name))
+	seed := s.offers.derive(fmt.Sprintf("space %s %s %q %d", founder, r.Kind, r.Name, s.freedNames[founder]))
 	k, err := newKeys(seed, r.Name, &Options{Sealed: true, Quota: s.options.Spaces.Quota, BeaconURLs: s.BeaconURLs})
 	if err != nil {
 		return setup.Pending{}, err
@@ -115,7 +119,7 @@ func (s *Server) foundAnother(r *setup.FoundRequest) (setup.Pending, error) {
 
 func (s *Server) foundedBy(founder op.Key) (own []*Server) {
 	for _, f := range s.foundedServers() {
-		if f.describe().Founder == founder {
+		if f.space.founder() == founder {
 			own = append(own, f)
 		}
 	}
@@ -133,6 +137,9 @@ func (s *Server) checkRoomFor(founder op.Key) error {
 	case len(s.foundedServers()) >= limits.Total:
 		why := "members have founded as many spaces as this server allows (%d): ask its operator for more"
 		return &server.Refusal{Why: fmt.Sprintf(why, limits.Total)}
+	case len(s.idleFolders(deleted)) >= maxDeleted:
+		why := "founders have deleted as many spaces as this server can remember (%d): ask its operator to shorten that list in %s"
+		return &server.Refusal{Why: fmt.Sprintf(why, maxDeleted, serverFile)}
 	}
 	return nil
 }

@@ -29,6 +29,8 @@ func folderOf(id op.SpaceID) string { return id.String()[:16] }
 
 var isSpaceFolder = regexp.MustCompile(`^[0-9a-f]{16}$`).MatchString
 
+func isNoSpaceFolder(name string) bool { return !isSpaceFolder(name) }
+
 // FoundedFolders returns the paths of the founded spaces' folders, relative to their data folder.
 func FoundedFolders(data string) (folders []string, err error) {
 	entries, err := os.ReadDir(filepath.Join(data, spacesFolder))
@@ -64,7 +66,7 @@ func (s *Server) FoundedSpaces() (all []FoundedSpace) {
 }
 
 func (s *Server) describe() FoundedSpace {
-	return FoundedSpace{Name: s.Name, Kind: s.space.kind, Founder: s.space.Members[0].Identity, Folder: s.options.Data}
+	return FoundedSpace{Name: s.space.name(), Kind: s.space.kind, Founder: s.space.founder(), Folder: s.options.Data}
 }
 
 func (s *Server) foundedServers() []*Server {
@@ -90,6 +92,7 @@ const (
 	damagedKeys idleCause = 1 + iota // the file stays as it is, until the operator acts
 	lostKeys                         // the server takes them from whoever has them
 	removed                          // the operator has deleted the folder, and a member has tried to return the space
+	deleted                          // by its founder
 )
 
 func (s *Server) idleCauseOf(folder string) idleCause {
@@ -136,6 +139,7 @@ func (s *Server) pathOf(folder string) string {
 // readFounded reads the keys of all founded spaces. It must precede the routes: until those know a space they refuse its
 // members, and a tab does not repeat a request that was refused.
 func (s *Server) readFounded() error {
+	s.finishDeletions()
 	folders, err := FoundedFolders(s.options.Data)
 	keyFile := serverFile
 	if s.isFurther() {
@@ -143,6 +147,9 @@ func (s *Server) readFounded() error {
 	}
 	for _, folder := range folders {
 		dir, name := filepath.Join(s.options.Data, folder), filepath.Base(folder)
+		if s.idleCauseOf(name) == deleted { // and it could not be removed
+			continue
+		}
 		if !exists(filepath.Join(dir, keyFile)) {
 			s.noteIdle(name, lostKeys, keyFile+" is missing: the server waits to get it back")
 			continue
@@ -175,7 +182,6 @@ func (s *Server) addFounded(dir string) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	f.Name = f.space.Name
 	s.listing.Lock()
 	defer s.listing.Unlock()
 	s.founded = append(s.founded, f)

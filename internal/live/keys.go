@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -45,10 +46,14 @@ type keys struct {
 	VoterKey  string      `json:"voter_key,omitempty"` // see chooseVoterKey; set by an upgrade
 
 	Kind setup.Kind `json:"kind,omitempty"` // of a space that a member has founded beside the first
+	Name string     `json:"name,omitempty"` // of such a space, if its founder has renamed it
 
 	// Founded names the folders of all founded spaces that this server has had. One that is named and gone was removed by the
 	// operator, and must stay away. One that is not named is newer than the backup from which this file comes.
 	Founded []string `json:"founded,omitempty"`
+
+	// Deleted names those whose founders have deleted them, each with the signature of that request.
+	Deleted map[string][]byte `json:"deleted,omitempty"`
 }
 
 // readKeys reads a data folder's keys. It returns nil if the folder is new.
@@ -133,6 +138,10 @@ func (k *keys) check() error {
 		return fmt.Errorf("voter_key: %q, want %q or %q", k.VoterKey, ownersKey, ownKey)
 	case len(k.BeaconURLs) >= setup.MaxServers:
 		return fmt.Errorf("beacon_urls: %d, want fewer than %d", len(k.BeaconURLs), setup.MaxServers)
+	case k.Name != "" && !setup.IsFoundedName(k.Name):
+		return setup.ErrFoundedName
+	case slices.ContainsFunc(slices.Collect(maps.Keys(k.Deleted)), isNoSpaceFolder):
+		return errors.New("deleted: each key must be the 16 digits that name a space's folder")
 	case k.Sealed != nil && !slices.Equal(k.Sealed.Nonce, k.Secret.derive("nonce")[:16]):
 		return errors.New("secret: it did not make the offer in sealed")
 	case k.Sealed != nil && k.Genesis == nil:
@@ -196,7 +205,11 @@ func (k *keys) space(url string) (*space, error) {
 			servers = append(servers, setup.Server{Service: serviceOf(i), URL: u})
 		}
 	}
-	return newSpace(k.Genesis, k.Kind, k.issuer(), servers)
+	s, err := newSpace(k.Genesis, k.Kind, k.issuer(), servers)
+	if err == nil && k.Name != "" {
+		s.renamed.Store(new(k.Name))
+	}
+	return s, err
 }
 
 // token returns the token of a role's invitation link.

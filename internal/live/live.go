@@ -79,12 +79,14 @@ type Server struct {
 	// Only the server of a first space has the rest.
 	damaged  atomic.Bool // see tolerateDamage
 	listing  sync.Mutex
-	founded  []*Server            // it only grows
+	founded  []*Server            // a deletion replaces the slice
 	idle     map[string]idleCause // by folder: the founded spaces of which the server knows, and whose keys it does not have
 	founding sync.Mutex           // held from the check of the limits until the new space runs
 	offers   secret               // see foundAnother
 	started  atomic.Bool          // the first server has started the founded spaces that it had
 	knowsAll atomic.Bool          // a further server has all that the first has
+
+	freedNames map[op.Key]int // how often each founder has renamed or deleted a space in this process; guarded by founding
 }
 
 var errStarting = errors.New("the server is starting")
@@ -96,6 +98,7 @@ func newServer(o Options) *Server {
 	return &Server{
 		options: o, service: setup.Service, failed: make(chan error, 1), ready: make(chan struct{}),
 		scanned: map[op.ID]bool{}, removed: map[op.Key]bool{}, idle: map[string]idleCause{}, offers: newSecret(),
+		freedNames: map[op.Key]int{},
 	}
 }
 

@@ -22,6 +22,8 @@ func (m members) Holds(id op.SpaceID) error {
 	switch {
 	case running && id == m.space.id:
 		return nil
+	case m.idleCauseOf(folderOf(id)) == deleted:
+		return server.ErrDeleted
 	case m.idleCauseOf(folderOf(id)) == lostKeys:
 		return server.ErrLost
 	case m.idleCauseOf(folderOf(id)) == damagedKeys:
@@ -39,6 +41,8 @@ var errAnotherSpace = &server.Refusal{Why: "this server runs another space"}
 func (m members) Loss(id op.SpaceID) setup.Loss {
 	err := m.Holds(id)
 	switch {
+	case errors.Is(err, server.ErrDeleted):
+		return setup.LostForGood
 	case errors.Is(err, server.ErrLost) || errors.Is(err, errAnotherSpace):
 		return setup.LostKeys
 	case err == nil && m.hasLostContent():
@@ -54,6 +58,19 @@ func (s *Server) hasLostContent() bool {
 }
 
 func (m members) Role(identity op.Key) op.Role { return m.roles.get(identity, m.node.Roles) }
+
+func (m members) WasRemoved(identity op.Key) bool {
+	m.granting.Lock()
+	defer m.granting.Unlock()
+	return m.revoked(identity)
+}
+
+func (m members) Name() string {
+	if m.isFurther() {
+		return ""
+	}
+	return m.space.name()
+}
 
 func (m members) Operations() int {
 	var storage struct {

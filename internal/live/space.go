@@ -3,6 +3,7 @@
 package live
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"crypto/hmac"
 	"crypto/rand"
@@ -10,6 +11,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math"
+	"sync/atomic"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -65,7 +67,18 @@ type space struct {
 	issuer  secret         // from which the issuer's key and the addresses derive
 	servers []setup.Server // nil if there is only one
 	escrow  []byte         // only the first server has it, of a founded space
+
+	renamed atomic.Pointer[string] // likewise, once its founder has replaced the name in the genesis
 }
+
+func (s *space) name() string { return *cmp.Or(s.renamed.Load(), &s.Name) }
+
+func (s *space) isCalled(name string, kind setup.Kind) bool {
+	return s.name() == name && s.kind == kind
+}
+
+// founder returns the owner in the genesis.
+func (s *space) founder() op.Key { return s.Members[0].Identity }
 
 func newSpace(genesis []byte, kind setup.Kind, issuer secret, servers []setup.Server) (*space, error) {
 	first, err := setup.OpenGenesis(genesis)
@@ -95,7 +108,7 @@ func (s *space) admission(addr step.Addr, key op.Key, iceServers []string) setup
 	issuer := ed25519.NewKeyFromSeed(s.issuer.derive("issuer"))
 	public := op.KeyOf(issuer)
 	return setup.Admission{
-		Name: s.Name, Space: s.id[:], Genesis: s.genesis, Beacons: s.beacons(), Address: addr,
+		Name: s.name(), Space: s.id[:], Genesis: s.genesis, Beacons: s.beacons(), Address: addr,
 		Certificate: overlay.Certify(issuer, addr, key), Issuer: public[:], ICEServers: append([]string{}, iceServers...),
 		Servers: s.servers, Quota: s.Quota, Kind: s.kind, Escrow: s.escrow,
 	}

@@ -80,7 +80,7 @@ func (s *Server) serveStall(w http.ResponseWriter, r *http.Request) {
 		state.Loss = members{asked}.Loss(op.SpaceID(id))
 	}
 	h, _ := asked.checkHealth(ctx)
-	if state.Loss != setup.LostKeys {
+	if state.Loss == "" || state.Loss == setup.LostContent { // otherwise that health is another space's
 		state.Stalled, state.Full = h.Stall != nil, h.Status == diskFull
 	}
 	w.Header().Set("Content-Type", "application/json")

@@ -131,7 +131,7 @@ func (s *Server) listenTCP(address string) (net.Listener, error) {
 // serve starts the routes. The space's other servers serve the page too, so their origins are allowed.
 func (s *Server) serve(w *web, issuer secret, otherServers []string) {
 	c := w.config
-	c.Hosted, c.Admit, c.Found = s.hosted(issuer), s.admit, s.foundAnother
+	c.Hosted, c.Admit, c.Found, c.Founder = s.hosted(issuer), s.admit, s.foundAnother, s.serveFounder
 	if !s.isFurther() {
 		c.Founded, c.Return = s.keysForFollower, s.serveReturn
 	}

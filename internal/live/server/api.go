@@ -20,6 +20,19 @@ type Refusal struct{ Why string }
 
 func (r *Refusal) Error() string { return r.Why }
 
+// Ended is the refusal of a former member, whose page shows a screen of its own.
+type Ended struct {
+	Why    string       `json:"error"`
+	Ending setup.Ending `json:"ending"`
+}
+
+func (e *Ended) Error() string { return e.Why }
+
+func (e *Ended) Unwrap() error { return &Refusal{e.Why} }
+
+// ErrDeleted is the error for a space that its founder has deleted.
+var ErrDeleted = &Ended{"the founder has deleted this space", setup.Deleted}
+
 // Unavailable is the reason why the server cannot serve a request for now, in words for the client's user.
 type Unavailable struct{ Why string }
 
@@ -94,6 +107,8 @@ func (s *Server) serveJSON(w http.ResponseWriter, r *http.Request, limit int64, 
 		respond(w, http.StatusAccepted, err)
 	case is[malformed](err):
 		refuse(w, http.StatusBadRequest, err.Error())
+	case is[*Ended](err):
+		respond(w, http.StatusForbidden, err)
 	case is[*Refusal](err):
 		refuse(w, http.StatusForbidden, err.Error())
 	case is[*Unavailable](err):

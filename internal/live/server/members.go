@@ -20,7 +20,11 @@ type Space interface {
 	Holds(id op.SpaceID) error
 	// Loss returns what the server lacks of the space with an id.
 	Loss(id op.SpaceID) setup.Loss
+	// Name returns the space's present name, or nothing if the server does not learn of changes.
+	Name() string
 	Role(op.Key) op.Role
+	// WasRemoved reports whether an identity that has no role has lost one.
+	WasRemoved(op.Key) bool
 	// Operations returns how many the server has.
 	Operations() int
 	// Changes returns with how many of them users other than the reader have changed the graph.
@@ -79,7 +83,10 @@ func (s *Server) admission(c *call) (any, error) {
 // apply returns nil once the applicant has a role.
 func (s *Server) apply(c *call, h *hosted, r *setup.AdmissionRequest) error {
 	a, space := r.Application, h.Space
-	if a == nil {
+	switch {
+	case a == nil && space.WasRemoved(op.Key(r.Identity)):
+		return &Ended{errNoRole.Why, setup.Removed}
+	case a == nil:
 		return errNoRole
 	}
 	err := a.Check(r.Space)

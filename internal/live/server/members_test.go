@@ -35,6 +35,10 @@ func (fakeSpace) Operations() int                                  { return 7 }
 func (fakeSpace) Changes(op.Key) int                               { return 3 }
 func (fakeSpace) Admission(*setup.Member) *setup.Admission         { return &setup.Admission{Name: "admitted"} }
 func (fakeSpace) Decide(context.Context, *setup.Application) error { return nil }
+func (fakeSpace) Name() string                                     { return "" }
+
+func (fakeSpace) WasRemoved(op.Key) bool { return false }
+
 func (fakeSpace) Role(k op.Key) op.Role {
 	return map[op.Key]op.Role{op.KeyOf(keyOf(admin)): op.Admin, op.KeyOf(keyOf(member)): op.Member}[k]
 }

@@ -45,6 +45,9 @@ type Config struct {
 	// Return takes a founded space back. It may be nil.
 	Return func(*setup.ReturnRequest) error
 
+	// Founder takes a well-formed and signed request to rename or delete a space. It may be nil.
+	Founder func(*setup.FounderRequest) error
+
 	Limits Limits // the zero value means DefaultLimits
 }
 
@@ -61,7 +64,7 @@ type Server struct {
 	shared     map[string]bool // the paths that pages of other hosts may use
 
 	hosting sync.Mutex
-	spaces  []*hosted // it only grows
+	spaces  []*hosted // a removal replaces the slice
 }
 
 // contentPolicy lets the page run its own scripts, WebAssembly and workers, and load nothing from elsewhere. It may connect
@@ -103,6 +106,9 @@ func New(c Config) *Server {
 	}
 	if c.Return != nil {
 		s.handleJSON(setup.ReturnPath, maxJoinBytes, s.takeBack)
+	}
+	if c.Founder != nil {
+		s.handleJSON(setup.FounderPath, maxJoinBytes, s.founder)
 	}
 	if c.Charter != nil {
 		s.handleJSON(setup.ReleasesPath, maxJoinBytes, s.releases)

@@ -43,7 +43,7 @@ func (s *Server) signal(w http.ResponseWriter, r *http.Request) {
 
 	messages, bytes := limits.Messages.limiter(), limits.Bytes.limiter()
 	for {
-		b, err := socket.Read(s.ctx)
+		b, err := socket.Read(hub.ctx)
 		if err != nil {
 			return
 		}
@@ -58,7 +58,8 @@ func (s *Server) signal(w http.ResponseWriter, r *http.Request) {
 // hub drives the signaling service that the simulator runs. The service limits what it queues for a client, and
 // disconnects one that is silent or sends anything but signaling.
 type hub struct {
-	ctx context.Context // ends when the server closes
+	ctx  context.Context // ends when the server closes, or at stop
+	stop context.CancelFunc
 
 	mu      sync.Mutex
 	service overlay.Service
@@ -69,7 +70,8 @@ type hub struct {
 }
 
 func newHub(ctx context.Context) *hub {
-	h := &hub{ctx: ctx, booted: time.Now(), sockets: map[step.Conn]*signaling.Conn{}}
+	h := &hub{booted: time.Now(), sockets: map[step.Conn]*signaling.Conn{}}
+	h.ctx, h.stop = context.WithCancel(ctx)
 	boot := &step.Boot{Life: 1}
 	rand.Read(boot.Entropy[:])
 	h.mu.Lock()

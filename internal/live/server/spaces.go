@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -41,6 +40,15 @@ func (s *Server) Host(id op.SpaceID, h Hosted) {
 	s.spaces = append(s.spaces, &hosted{Hosted: h, id: id, hub: newHub(s.ctx), mailbox: box})
 }
 
+// Unhost removes a space that Host has added, and disconnects the clients of its signaling service.
+func (s *Server) Unhost(id op.SpaceID) {
+	s.hosting.Lock()
+	defer s.hosting.Unlock()
+	i := slices.IndexFunc(s.spaces, func(h *hosted) bool { return h.id == id })
+	s.spaces[i].hub.stop()
+	s.spaces = slices.Concat(s.spaces[:i], s.spaces[i+1:])
+}
+
 // allSpaces returns the first space, and then the others.
 func (s *Server) allSpaces() []*hosted {
 	s.hosting.Lock()
@@ -72,14 +80,28 @@ func (s *Server) found(c *call) (any, error) {
 		return nil, &Refusal{"a guest cannot found a space: ask an admin to make you a member"}
 	case !r.Kind.IsKnown():
 		return nil, malformed{fmt.Errorf("kind must be %q or %q", setup.Personal, setup.Project)}
-	case strings.TrimSpace(r.Name) == "" || !setup.IsName(r.Name):
-		return nil, malformed{fmt.Errorf("name must be one line of text, of 1 to %d bytes", setup.MaxNameBytes)}
+	case !setup.IsFoundedName(r.Name):
+		return nil, malformed{setup.ErrFoundedName}
 	}
 	next, err := s.config.Found(&r)
 	if err != nil {
 		return nil, err
 	}
 	return nil, &Pending{next}
+}
+
+// founder serves POST /founder.
+func (s *Server) founder(c *call) (any, error) {
+	var r setup.FounderRequest
+	err := c.decode(&r, "space, identity, signature, and name or delete")
+	if err != nil {
+		return nil, err
+	}
+	err = r.Check()
+	if err != nil {
+		return nil, malformed{err}
+	}
+	return struct{}{}, s.config.Founder(&r)
 }
 
 // founded serves POST /founded.
@@ -92,7 +114,7 @@ func (s *Server) founded(c *call) (any, error) {
 	var reply setup.Founded
 	s.await(c.ctx, func() bool {
 		reply, err = s.config.Founded(&r)
-		return err != nil || reply.Keys != nil || !r.Wait
+		return err != nil || reply.Keys != nil || len(reply.Deleted) > 0 || !r.Wait
 	})
 	return reply, err
 }
@@ -133,6 +155,7 @@ func (s *Server) activity(c *call) (any, error) {
 		case role == op.None:
 			a.Refused = errNoRole.Why
 		default:
+			a.Name = h.Space.Name()
 			a.Counts = &setup.Counts{Operations: h.Space.Operations(), Changes: h.Space.Changes(op.Key(m.Identity))}
 		}
 		reply.Spaces = append(reply.Spaces, a)

@@ -50,6 +50,8 @@ type SpaceActivity struct {
 	Unavailable bool   `json:"unavailable,omitempty"` // the server cannot say now
 
 	Loss Loss `json:"loss,omitempty"` // which explains one of the last two
+
+	Name string `json:"name,omitempty"` // with the counts, and only from the first server
 }
 
 // Loss says what a server lacks of a space. It is empty if the server knows of no loss.
@@ -59,6 +61,8 @@ type Loss string
 const (
 	LostKeys    Loss = "keys"    // the server does not run the space
 	LostContent Loss = "content" // it runs the space, and has nothing but its genesis
+
+	LostForGood = Loss(Deleted) // its founder has deleted it
 )
 
 // ReturnRequest is the body of a POST to ReturnPath. Both fields are those of an Admission.
@@ -80,6 +84,7 @@ type FoundedRequest struct {
 	Have   []string  `json:"have,omitempty"` // the names of its spaces' folders
 	Wait   bool      `json:"wait,omitempty"` // until there is another space
 
+	Running    []string `json:"running,omitempty"`    // those of Have whose keys it can read, and whose deletion it can therefore check
 	Unescrowed []string `json:"unescrowed,omitempty"` // those of Have for which it has no escrow, since v0.7 has fetched them
 }
 
@@ -88,4 +93,6 @@ type Founded struct {
 	Keys []byte `json:"keys,omitempty"` // of some spaces that the beacon lacks, encrypted for it
 
 	Lost []string `json:"lost,omitempty"` // those of Have that the first server wants back
+
+	Deleted map[string][]byte `json:"deleted,omitempty"` // those of Running that were deleted, with the signatures of their FounderRequests
 }

@@ -44,6 +44,7 @@ func main() {
 		"member":      exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Member(args[0], args[1], args[2]) }),
 		"application": exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Application(args[0], args[1], args[2]) }),
 		"genesis":     exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Genesis(args[0], args[1]) }),
+		"asFounder":   exportBytes(func(args [][]byte) ([]byte, error) { return bridge.SignAsFounder(args[0], args[1]) }),
 		"choose":      exportBytes(func(args [][]byte) ([]byte, error) { return bridge.Choose(args[0], args[1]) }),
 		"checkApplication": export(func(args []js.Value) (any, error) {
 			return bridge.CheckApplication(goBytes(args[0]), goBytes(args[1])), nil

@@ -51,6 +51,21 @@ func CheckApplication(applicationJSON, space []byte) bool {
 	return json.Unmarshal(applicationJSON, &a) == nil && a.Check(space) == nil
 }
 
+// SignAsFounder returns a setup.FounderRequest in JSON with its identity and its signature.
+func SignAsFounder(identitySeed, requestJSON []byte) ([]byte, error) {
+	key, err := privateKey(identitySeed)
+	if err != nil {
+		return nil, err
+	}
+	var r setup.FounderRequest
+	err = json.Unmarshal(requestJSON, &r)
+	if err != nil {
+		return nil, fmt.Errorf("the founder's request is invalid: %w", err)
+	}
+	r.Sign(key)
+	return json.Marshal(r)
+}
+
 // Genesis founds the space of a setup.Offer in JSON. The space is sealed, whatever the server has offered.
 func Genesis(ownerSeed, offerJSON []byte) ([]byte, error) {
 	var offer setup.Offer

@@ -1,4 +1,5 @@
 import { useEffect, useErrorBoundary, useMemo, useState } from "preact/hooks";
+import { parseAddress, staysIn } from "../src/address.ts";
 import type { Client, Status } from "../src/client.ts";
 import { hex } from "./bytes.ts";
 import { Ringing } from "./call/ringing.tsx";
@@ -9,7 +10,8 @@ import { namer, useNames } from "./names.ts";
 import { NameBanner } from "./members/naming.tsx";
 import { LeftBehindNotice } from "./members/upgrade.tsx";
 import { useRoomTitles } from "./messenger/channels.tsx";
-import { Outside } from "./outside.tsx";
+import { Outside, useReadmission } from "./outside.tsx";
+import { RenderedRoute } from "./redirect.ts";
 import { Elsewhere, Failed, Outdated, Starting } from "./screens.tsx";
 import { Chat } from "./sections/chat.tsx";
 import { Documents } from "./sections/documents.tsx";
@@ -24,10 +26,12 @@ import { Settings } from "./sections/settings.tsx";
 import { Trash } from "./sections/trash.tsx";
 import { UpdateNotice } from "./settings/updates.tsx";
 import { Sidebar } from "./sidebar.tsx";
+import { Fetching, useFetching } from "./spaces/fetching.tsx";
+import { knownSpaces } from "./spaces/known.ts";
 import { useStorageRelief } from "./spaces/pressure.ts";
 import { Switching } from "./spaces/switching.tsx";
 import { StallBanner } from "./stall.tsx";
-import { explain, notice, problem, type Space, SpaceContext, useAddress, useReply, useRoute, useStatus } from "./state.ts";
+import { explain, notice, problem, type Space, SpaceContext, useFragment, useReply, useStatus } from "./state.ts";
 import { DeletionNotice } from "./trash/deletion.tsx";
 import { LostSpace, TroubleBanner, useTrouble } from "./trouble.tsx";
 import { UndoneNotice } from "./undone.tsx";
@@ -53,8 +57,8 @@ const joiningMs = 10_000;
 
 export function App({ client }: { client: Client }) {
   const status = useStatus(client);
-  const { space = client.spaceID } = useAddress();
-  if (status && space !== client.spaceID) return <Switching key={space} client={client} status={status} space={space} />;
+  const fragment = useFragment();
+  if (status && !staysIn(client.spaceID, fragment)) return <Switching key={fragment} client={client} status={status} fragment={fragment} />;
   if (status?.phase === "running") return <Running client={client} status={status} />;
   if (status?.phase === "elsewhere") return <Elsewhere client={client} />;
   if (status?.phase === "outdated") return <Outdated client={client} status={status} />;
@@ -67,10 +71,15 @@ function Running({ client, status }: { client: Client; status: Status }) {
   const delegates = useReply(client, "view_delegates", { limit: 200 })?.delegates;
   const names = useNames(client);
   const roomTitles = useRoomTitles(client);
-  const space = useMemo(
-    () => (access && access.role !== "none" ? spaceOf(client, access, names, roomTitles, delegates) : undefined),
-    [client, access, names, roomTitles, delegates],
-  );
+  const isDeleted = status.ending === "deleted";
+  const space = useMemo(() => {
+    if (!access || access.role === "none") return undefined;
+    const whole = spaceOf(client, access, names, roomTitles, delegates);
+    return isDeleted ? { ...whole, canWrite: false, isAdmin: false } : whole;
+  }, [client, access, names, roomTitles, delegates, isDeleted]);
+  const name = knownSpaces.use().find(({ id }) => id === client.spaceID)?.name ?? client.spaceName;
+  const [isFetching, endFetching] = useFetching(client);
+  useReadmission(client, status, space !== undefined);
   const { section } = useSection();
   const [joining, setJoining] = useState(true);
   useEffect(() => {
@@ -83,9 +92,12 @@ function Running({ client, status }: { client: Client; status: Status }) {
   // The same element again is not rendered again, so a change of the status costs little.
   const content = useMemo(() => <Section />, []);
   const ringing = useMemo(() => <Ringing />, []);
-  if (!access) return <Starting />;
-  if (!space && (trouble === "lost" || trouble === "gone")) return <LostSpace client={client} loss={trouble} />;
-  if (!space) return <Outside client={client} status={status} joining={joining} />;
+  if (!access || isFetching === undefined) return <Starting />;
+  const isRemoved = status.ending === "removed";
+  const lacksCopy = !space || isFetching;
+  if (lacksCopy && trouble && trouble !== "full") return <LostSpace client={client} loss={trouble} />;
+  if (isFetching && !isRemoved) return <Fetching client={client} status={status} hasRole={space !== undefined} onEnd={endFetching} />;
+  if (!space || isRemoved) return <Outside client={client} status={status} joining={joining} />;
   return (
     <SpaceContext.Provider value={space}>
       {/* To resume confirming would cure none of these, and would give up what the server has yet to get back. */}
@@ -93,7 +105,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
       <IncompleteBanner partial={access.partial === true} />
       <NameBanner />
       <div class="shell">
-        <Sidebar title={access.space.title || client.spaceName} status={status} sections={sections} current={section} />
+        <Sidebar title={access.space.title || name} status={status} sections={sections} current={section} />
         <main>
           {content}
           <DeletionNotice />
@@ -133,21 +145,28 @@ function spaceOf(client: Client, access: Views["view_access"] & { role: Role }, 
 
 /** The route `open/ELEMENT` has no section until it has led to one. */
 function useSection() {
-  const [name, element] = useRoute();
+  const { route } = parseAddress(useFragment());
+  const [name, element = ""] = route.split("/");
   const section = name === "open" ? undefined : (sections.find((section) => section.name === name) ?? sections[0]);
-  return { section, element };
+  return { route, section, element };
 }
 
 function Section() {
-  const { section, element } = useSection();
+  const { route, section, element } = useSection();
   const [error, reset] = useErrorBoundary() as [unknown, () => void];
   useEffect(reset, [section, element]);
-  if (!section) return <Locate element={element} />;
-  if (error === undefined) return <section.View element={element} />;
+  if (section && error !== undefined) {
+    return (
+      <Empty icon={section.name} title="This could not be shown">
+        {explain(error)}
+      </Empty>
+    );
+  }
+  const View = section?.View ?? Locate;
   return (
-    <Empty icon={section.name} title="This could not be shown">
-      {explain(error)}
-    </Empty>
+    <RenderedRoute.Provider value={route}>
+      <View element={element} />
+    </RenderedRoute.Provider>
   );
 }
 

@@ -17,6 +17,11 @@ export function warnOfLeaving(cause: unknown, holds: boolean): void {
 
 export const wouldLeavingLose = (): boolean => leavingLoses.size > 0;
 
+/** For a user who has chosen to leave anyway. */
+export function dropWarnings(): void {
+  for (const cause of leavingLoses) warnOfLeaving(cause, false);
+}
+
 /** Without a text, it deletes the draft. */
 export function keepDraft({ drafts }: Client, name: string, text: string | undefined): void {
   warnOfLeaving(`draft ${name}`, !drafts.setText(name, text));

@@ -5,6 +5,7 @@ import type { Client } from "../src/client.ts";
 import { hex } from "./bytes.ts";
 import { usePolling } from "./polling.ts";
 import { isElementID, reach } from "./read.ts";
+import { useRedirect } from "./redirect.ts";
 import { noteElement } from "./spaces/titles.ts";
 import { report, routeTo, type Space, useSpace } from "./state.ts";
 import type { Summary } from "./views.ts";
@@ -109,15 +110,16 @@ const retryMs = 1_000;
 /** Replaces the address by that of an element. It keeps looking, since a space that was closed or dropped is still catching up. */
 export function Locate({ element }: { element: string }) {
   const { client } = useSpace();
+  const redirect = useRedirect();
   const [lost, setLost] = useState<string>();
   const look = async (signal: AbortSignal) => {
     const route = await locate(client, element).catch((error) => report("open that", error));
     if (signal.aborted) return;
     if (!route) return setLost(element);
     void noteElement(client, fromHex(element));
-    location.replace(route);
+    redirect(route);
   };
-  usePolling(retryMs, () => look, [element]);
+  usePolling(retryMs, () => look, [element, redirect]);
   if (lost !== element) return null;
   return (
     <Empty icon="search" title="Not found">

@@ -22,7 +22,7 @@ export async function readBacklog(client: Client): Promise<Backlog | undefined> 
   return behind ? { operations: Number(operations), behind: Number(behind) } : undefined;
 }
 
-const progressOf = ({ operations, behind }: Backlog) => `${operations.toLocaleString("en")} of ${(operations + behind).toLocaleString("en")} changes`;
+export const progressOf = ({ operations, behind }: Backlog) => `${operations.toLocaleString("en")} of ${(operations + behind).toLocaleString("en")} changes`;
 
 /** A newcomer's role comes after all that was written before the invitation. */
 export function CatchingUp({ client, backlog }: { client: Client; backlog: Backlog }) {

@@ -16,6 +16,7 @@ import { keepFields } from "./drafts.ts";
 import { followOwnLinks } from "./navigation.ts";
 import { CopyDeleted, takeDeletedCopy } from "./outside.tsx";
 import { AwaitingAdmission, StartFailure } from "./screens.tsx";
+import { noteDepartures } from "./spaces/way-back.tsx";
 import { nameSpaceInAddresses } from "./state.ts";
 
 function show(content: ComponentChild): void {
@@ -27,7 +28,8 @@ function show(content: ComponentChild): void {
 
 async function main(): Promise<void> {
   let account: Account | undefined;
-  addEventListener("hashchange", () => isLink(location.hash) && location.reload()); // a link pasted into this tab
+  const followPastedLink = () => isLink(location.hash) && location.reload();
+  addEventListener("hashchange", followPastedLink);
   try {
     const deleted = takeDeletedCopy();
     if (deleted !== null) return show(h(CopyDeleted, { name: deleted }));
@@ -37,7 +39,9 @@ async function main(): Promise<void> {
       if (!shown) show(h(AwaitingAdmission, { waiting }));
       shown = true;
     });
+    removeEventListener("hashchange", followPastedLink); // App closes the space first
     nameSpaceInAddresses(client.spaceID);
+    noteDepartures(client.spaceID);
     keepFields(client);
     followOwnLinks();
     show(h(App, { client }));

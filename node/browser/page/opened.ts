@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { openedPrefix } from "../src/drafts.ts";
 import { hex } from "./bytes.ts";
 import { oneColumn } from "./layout.tsx";
+import { useRedirect } from "./redirect.ts";
 import { routeTo, useSpace } from "./state.ts";
 
 interface Choice<T> {
@@ -18,6 +19,7 @@ interface Choice<T> {
 /** Returns the item that the address names. Without one, a wide screen returns to the last one used, which outlasts a reload. */
 export function useOpened<T>({ section, element, items, idOf, fallback }: Choice<T>): T | undefined {
   const { drafts } = useSpace().client;
+  const redirect = useRedirect();
   const name = openedPrefix + section;
   const find = (id: string | undefined) => items.find((item) => hex(idOf(item)) === id);
   const showsOnlyList = oneColumn.use();
@@ -29,7 +31,7 @@ export function useOpened<T>({ section, element, items, idOf, fallback }: Choice
     if (!id) return;
     drafts.setText(name, hex(id));
     // Another user's new item must not replace the one that opened by itself.
-    if (!element) location.replace(routeTo(section, id));
-  }, [id && hex(id), element]);
+    if (!element) redirect(routeTo(section, id));
+  }, [id && hex(id), element, redirect]);
   return open;
 }

@@ -6,6 +6,7 @@ import { hex } from "./bytes.ts";
 import { type Backlog, CatchingUp, readBacklog } from "./incomplete.tsx";
 import { usePolling } from "./polling.ts";
 import { Connection, Joining, NoRole, OtherSpaces, Screen, Starting, Unreachable } from "./screens.tsx";
+import { WayBack } from "./spaces/way-back.tsx";
 import { explain } from "./state.ts";
 import { Undone } from "./undone.tsx";
 
@@ -16,6 +17,7 @@ interface Removal {
 }
 
 const pollMs = 2_000;
+const readmissionPollMs = 5_000;
 
 /** The key in sessionStorage of the name of a space whose copy this tab has deleted. */
 const deletedKey = "lgos-deleted-copy";
@@ -39,6 +41,16 @@ async function deleteCopy(client: Client): Promise<void> {
   }
 }
 
+/** While the node knows of a role that the servers deny, either may be behind: an admin can have added the user again. */
+export function useReadmission(client: Client, { ending }: Status, hasRole: boolean): void {
+  const disagree = hasRole && ending === "removed";
+  const poll = async () => void (await client.servers.refreshAll());
+  usePolling(readmissionPollMs, () => (disagree ? poll : undefined), [disagree]);
+}
+
+/** `ended`: the servers have said so, and the node does not know why yet. */
+const titles = { left: "You have left", removed: "You were removed from", unlinked: "This device was removed from", ended: "You are no longer in" };
+
 export function Outside({ client, status, joining }: { client: Client; status: Status; joining: boolean }) {
   const [view, setView] = useState<{ removal?: Removal }>();
   const [backlog, setBacklog] = useState<Backlog>();
@@ -52,13 +64,12 @@ export function Outside({ client, status, joining }: { client: Client; status: S
   };
   usePolling(pollMs, () => poll, [client]);
   if (!view) return <Starting />;
-  if (!view.removal) {
+  if (!view.removal && status.ending !== "removed") {
     if (backlog) return <CatchingUp client={client} backlog={backlog} />;
     const Waiting = joining ? Joining : status.beacon ? NoRole : Unreachable;
     return <Waiting client={client} status={status} />;
   }
-  const { reason, final } = view.removal;
-  const titles = { left: "You have left", removed: "You were removed from", unlinked: "This device was removed from" };
+  const { reason, final } = view.removal ?? ({ reason: "ended", final: false } as const);
   return (
     <Screen title={`${titles[reason]} ${client.spaceName}`}>
       {reason === "unlinked" ? (
@@ -74,6 +85,7 @@ export function Outside({ client, status, joining }: { client: Client; status: S
       )}
       {reason === "left" && !final && <p>The server has not confirmed that you left. Keep this page open until it has.</p>}
       {failure && <p role="alert">Could not delete the copy: {failure}</p>}
+      <WayBack client={client} />
       <Undone client={client} nameOf={(user) => `User ${hex(user.subarray(0, 3))}`} />
       <Connection status={status} />
       <OtherSpaces client={client} />

@@ -12,6 +12,7 @@ import { usePolling } from "./polling.ts";
 import { Restore } from "./settings/recovery.tsx";
 import { Recordings } from "./settings/recordings.tsx";
 import { Spaces } from "./settings/spaces.tsx";
+import { WayBack } from "./spaces/way-back.tsx";
 import { explain } from "./state.ts";
 import { Undone } from "./undone.tsx";
 import { count } from "./widgets.tsx";
@@ -47,7 +48,8 @@ function useOverdue(connecting: boolean): boolean {
   return overdue;
 }
 
-function describeConnection({ quorum, beacon, peers, signaling }: Status, overdue: boolean): [tone: string, word: string, about: string] {
+function describeConnection({ quorum, beacon, peers, signaling, ending }: Status, overdue: boolean): [tone: string, word: string, about: string] {
+  if (ending === "deleted") return ["bad", "Deleted", "The founder has deleted this space, so no server stores it."];
   if (quorum) return ["good", "Connected", "The server saves what you write."];
   if (beacon) return ["warn", "Too few servers", "Others get what you write, but it is not safely stored until most servers are in reach."];
   if (peers > 0) return ["warn", "Devices only", "Others get what you write, but no server is in reach."];
@@ -56,13 +58,16 @@ function describeConnection({ quorum, beacon, peers, signaling }: Status, overdu
   return ["bad", "Offline", "What you write stays in this browser, and is sent when the connection returns."];
 }
 
-export function Connection({ status }: { status: Status }) {
+/** `canWork` says that the space is on the screen. */
+export function Connection({ status, canWork = false }: { status: Status; canWork?: boolean }) {
   const [tone, word, about] = describeConnection(status, useOverdue(status.signaling && status.peers === 0));
   const details = [
     !status.beacon && status.peers > 0 && `${count(status.peers, "device")} in reach`,
     status.pending > 0 && `${count(status.pending, "change")} to sync`,
     status.recording && "recording",
   ];
+  const usual = status.quorum ? "to the server" : canWork && "You can keep working";
+  const detail = status.ending === "deleted" ? "by its founder" : details.filter(Boolean).join(" · ") || usual;
   return (
     <div
       class={`connection ${tone}`}
@@ -74,7 +79,7 @@ export function Connection({ status }: { status: Status }) {
       data-peers={status.peers}
       data-pending={status.pending}
     >
-      <strong aria-live="polite">{word}</strong> <span>{details.filter(Boolean).join(" · ") || (status.quorum ? "to the server" : "You can keep working")}</span>
+      <strong aria-live="polite">{word}</strong> <span>{detail}</span>
     </div>
   );
 }
@@ -200,6 +205,7 @@ export function Unreachable({ client, status }: { client: Client; status: Status
     <Screen title={`No server of ${client.spaceName} is in reach`} busy>
       <p role="alert">{status.signaling ? noWebRTC : "None of the space's servers answers. Check your connection, or ask whoever runs them."}</p>
       <p>This tab keeps trying.</p>
+      <WayBack client={client} />
       <Connection status={status} />
       <OtherSpaces client={client} />
     </Screen>
@@ -211,6 +217,7 @@ export function NoRole({ client, status }: { client: Client; status: Status }) {
     <Screen title="You have no role in this space">
       <p>If you have just joined, the space opens as soon as the server has sent your role. If you have left or were removed, an admin can add you again by this key:</p>
       <code class="key">{hex(client.identity)}</code>
+      <WayBack client={client} />
       <Undone client={client} nameOf={(user) => `User ${hex(user.subarray(0, 3))}`} />
       <Connection status={status} />
       <OtherSpaces client={client} />

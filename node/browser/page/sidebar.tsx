@@ -73,7 +73,7 @@ export function Sidebar(props: { title: string; status: Status; sections: readon
           {unnamed ? <small class="accent">Set your name</small> : <small class="role">{role}</small>}
         </span>
       </a>
-      <Connection status={status} />
+      <Connection status={status} canWork />
     </header>
   );
 }

@@ -1,9 +1,8 @@
 // Hooks that project the node's views and status, and the few things that only this tab knows.
 import { createContext } from "preact";
 import { useContext, useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { type Address, formatAddress, parseAddress } from "../src/address.ts";
+import { formatAddress, parseAddress, staysIn } from "../src/address.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "../src/client.ts";
-import { isLink } from "../src/link.ts";
 import { hex } from "./bytes.ts";
 import type { Delegate, Member, Role, Views } from "./views.ts";
 
@@ -92,7 +91,8 @@ export function useView<V extends keyof Views>(view: V, fields: Fields = {}): Vi
   return body?.role === "none" ? undefined : body;
 }
 
-export function useAddress(): Address {
+/** Returns the address from its "#" on. */
+export function useFragment(): string {
   const [hash, setHash] = useState(location.hash);
   useEffect(() => {
     const follow = () => setHash(location.hash);
@@ -100,12 +100,12 @@ export function useAddress(): Address {
     addEventListener("hashchange", follow);
     return () => removeEventListener("hashchange", follow);
   }, []);
-  return parseAddress(hash);
+  return hash;
 }
 
 /** The part of the address after its space: a section, an element in hexadecimal, and something within that. */
 export function useRoute(): [section: string, element: string, detail: string] {
-  const [section = "", element = "", detail = ""] = useAddress().route.split("/");
+  const [section = "", element = "", detail = ""] = parseAddress(useFragment()).route.split("/");
   return [section, element, detail];
 }
 
@@ -117,7 +117,7 @@ export function nameSpaceInAddresses(space: string): void {
   tabSpace = space;
   const complete = () => {
     const address = parseAddress(location.hash);
-    if (!address.space && !isLink(location.hash)) history.replaceState(null, "", formatAddress({ ...address, space }));
+    if (!address.space && staysIn(space, location.hash)) history.replaceState(null, "", formatAddress({ ...address, space }));
   };
   complete();
   addEventListener("hashchange", complete);

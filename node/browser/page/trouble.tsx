@@ -1,10 +1,11 @@
-// Says when a server has lost the open space, or has no room for it.
+// Says when a server has lost the open space or has no room for it, or its founder has deleted it.
 import { useRef, useState } from "preact/hooks";
 import type { Client, Status } from "../src/client.ts";
 import type { Loss } from "../src/loss.ts";
 import type { Trouble } from "../src/servers.ts";
 import { usePolling } from "./polling.ts";
 import { OtherSpaces, Screen } from "./screens.tsx";
+import { WayBack } from "./spaces/way-back.tsx";
 import "./styles/banner.css";
 
 const pollMs = 4_000;
@@ -22,7 +23,8 @@ export function useTrouble(client: Client, status: Status): Trouble | undefined 
     let wasWaiting = false;
     let round = 0;
     return async (signal: AbortSignal) => {
-      const { pending, quorum } = latest.current;
+      const { pending, quorum, ending } = latest.current;
+      if (ending === "deleted") return;
       const isFirst = round++ === 0;
       const hasWaited = wasWaiting && pending > 0;
       wasWaiting = pending > 0;
@@ -34,7 +36,7 @@ export function useTrouble(client: Client, status: Status): Trouble | undefined 
     };
   };
   usePolling(pollMs, begin, [client]);
-  return trouble;
+  return status.ending === "deleted" ? "deleted" : trouble;
 }
 
 const words = {
@@ -45,6 +47,10 @@ const words = {
   gone: {
     what: "The server no longer has this space.",
     next: "This browser keeps what it has of it, but others may not get your changes. Ask whoever runs the server.",
+  },
+  deleted: {
+    what: "The founder has deleted this space.",
+    next: "You can still read this browser's copy. Under Settings you can export it, and remove it.",
   },
   full: {
     what: "The server has no room for this space.",
@@ -62,12 +68,19 @@ export function TroubleBanner({ trouble }: { trouble: Trouble }) {
   );
 }
 
+const withoutCopy: Record<Loss, [title: string, next: string]> = {
+  lost: ["The server has lost", "The space appears here by itself once a member who has a copy opens it."],
+  gone: ["The server no longer has", "Ask whoever runs the server."],
+  deleted: ["The founder has deleted", "This browser has no copy that it can show. You can remove the space under “Your spaces”."],
+};
+
 /** For a browser that has no copy with the user's role. */
 export function LostSpace({ client, loss }: { client: Client; loss: Loss }) {
-  const isLost = loss === "lost";
+  const [title, next] = withoutCopy[loss];
   return (
-    <Screen title={`The server ${isLost ? "has lost" : "no longer has"} ${client.spaceName}`} busy={isLost}>
-      <p>{isLost ? "The space appears here by itself once a member who has a copy opens it." : "Ask whoever runs the server."}</p>
+    <Screen title={`${title} ${client.spaceName}`} busy={loss === "lost"}>
+      <p>{next}</p>
+      <WayBack client={client} />
       <OtherSpaces client={client} />
     </Screen>
   );

@@ -6,8 +6,10 @@ import { isQuotaError } from "./idb.ts";
 import { Joiner } from "./join.ts";
 import { NodeWorker } from "./node-worker.ts";
 import { Profile, type StoredSpace } from "./profile.ts";
+import type { Ending } from "./protocol.ts";
 import { deleteRecordings } from "./recordings.ts";
 import { type RecoveredSpace, readRecovery, writeRecovery } from "./recovery.ts";
+import { distinctNames } from "./space-names.ts";
 
 export interface SpaceSummary {
   id: string;
@@ -18,6 +20,7 @@ export interface SpaceSummary {
   recoverable: boolean;
   /** Whether this browser is a linked device there, and so lacks the user's key. */
   isDevice: boolean;
+  ending?: Ending;
 }
 
 /** The key in sessionStorage of the space that this tab shows. Other tabs may show others. */
@@ -48,13 +51,13 @@ export class Account {
   }
 
   async spaces(): Promise<SpaceSummary[]> {
-    return (await this.profile.spaces()).map(summaryOf);
+    return summariesOf(await this.profile.spaces());
   }
 
   /** Returns the other spaces in which the user has the same key as in this one. */
   async sharingKeyWith(id: string): Promise<SpaceSummary[]> {
     const spaces = await this.profile.spacesWithKeyOf(await this.profile.space(id));
-    return spaces.map(summaryOf).filter((space) => space.id !== id);
+    return (await this.spaces()).filter((space) => space.id !== id && spaces.some(({ admission }) => admission.space === space.id));
   }
 
   /** Returns the space that this tab shows, or else the one that a tab has opened last, or else any. */
@@ -158,8 +161,13 @@ export class Account {
   }
 }
 
-export function summaryOf({ admission, servers, recoverable = false, linksTo, isDevice = linksTo !== undefined }: StoredSpace): SpaceSummary {
-  return { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable, isDevice };
+/** Gives each of some spaces a name that no other has. */
+export function summariesOf(spaces: StoredSpace[]): SpaceSummary[] {
+  return distinctNames(spaces).map((name, i) => ({ ...summaryOf(spaces[i]), name }));
+}
+
+function summaryOf({ admission, servers, ending, recoverable = false, linksTo, isDevice = linksTo !== undefined }: StoredSpace): SpaceSummary {
+  return { id: admission.space, name: admission.name, host: new URL(servers[0].url).host, recoverable, isDevice, ending };
 }
 
 /** Takes stores from the tabs that run them, for the time of an action. */

@@ -2,6 +2,7 @@
 
 import type { Account } from "./account.ts";
 import { fromBase64 } from "./bytes.ts";
+import { noteAnswer } from "./ending.ts";
 import { answerLoss, type Loss, type ReportedLoss } from "./loss.ts";
 import type { Notes } from "./notes.ts";
 import type { StoredSpace } from "./profile.ts";
@@ -18,6 +19,8 @@ export interface Activity {
   at: number;
   counts?: Counts;
   loss?: Loss;
+  /** The space's, from its first server. */
+  name?: string;
 }
 
 /** The most that one request may name. */
@@ -44,18 +47,22 @@ export async function askActivity(account: Account, spaces: StoredSpace[]): Prom
     groups.set(key, [...(groups.get(key) ?? []), stored]);
   }
   await Promise.all([...groups.values()].map(askInTurn));
+  for (const stored of spaces) {
+    const answer = answers.get(stored.admission.space);
+    if (answer) await noteAnswer(account.profile, stored, answer).catch(() => {}); // the disk may be full
+  }
   return answers;
 }
 
 /** A loss is an answer too, so another server's copy does not hide it. */
 async function askServer(url: string, members: Member[], spaces: StoredSpace[], answers: Map<string, Activity>): Promise<void> {
-  type Reply = { spaces?: (Partial<Counts> & { refused?: string; loss?: ReportedLoss })[] };
+  type Reply = { spaces?: (Partial<Counts> & { refused?: string; loss?: ReportedLoss; name?: string })[] };
   const reply = await post<Reply>(url, "/activity", { members }, AbortSignal.timeout(timeoutMs)).catch(() => undefined); // released servers lack the route
   for (const [i, { space }] of members.entries()) {
-    const { operations, changes = 0, refused, loss } = reply?.body.spaces?.[i] ?? {};
+    const { operations, changes = 0, refused, loss, name } = reply?.body.spaces?.[i] ?? {};
     const stored = spaces.find(({ admission }) => admission.space === space);
     if (loss && stored) answers.set(space, { at: Date.now(), loss: await answerLoss(stored, loss) });
-    else if (typeof operations === "number" && typeof changes === "number") answers.set(space, { at: Date.now(), counts: { operations, changes } });
+    else if (typeof operations === "number" && typeof changes === "number") answers.set(space, { at: Date.now(), counts: { operations, changes }, name });
     else if (refused) answers.set(space, { at: Date.now() });
   }
 }

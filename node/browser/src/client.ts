@@ -4,6 +4,7 @@
 import type { Account } from "./account.ts";
 import type { Admitter } from "./admitter.ts";
 import type { Drafts } from "./drafts.ts";
+import type { Ending } from "./protocol.ts";
 import type { Releases } from "./releases.ts";
 import type { Servers } from "./servers.ts";
 import type { Upgrader } from "./upgrader.ts";
@@ -61,6 +62,8 @@ export interface Status {
   recording: boolean;
   /** Whether the setting keeps this boot's node out of the mesh. Without it, a node still leaves while its link is too slow. */
   forcedLeaf: boolean;
+  /** Why the servers refuse the user, which the node may not know yet. */
+  ending?: Ending;
   /** If the page has signed releases: the hashes of the one that runs and of the next boot's, and why a download was refused. */
   release?: { running: string; next: string; problem: string };
 }
@@ -71,6 +74,7 @@ export interface Client {
   readonly identity: Uint8Array;
   /** In base64. */
   readonly spaceID: string;
+  /** Its founder can change it. */
   readonly spaceName: string;
   /** Whether the server lets in nobody but the founder and their devices. */
   readonly isPersonal: boolean;

@@ -36,7 +36,7 @@ export async function drop(account: Account, stored: StoredSpace): Promise<void>
     if (await hasDrafts(stored.admission.space)) throw new MustKeep("it has drafts. Open it, and send or clear them");
     if (!activity) throw new MustKeep("no server confirms that it has the space");
     if (activity.loss === "lost") throw new MustKeep("its server has lost it. Open it, so that this browser can send its copy");
-    if (activity.loss === "gone") throw new MustKeep("its server no longer has it, so you could not fetch it again");
+    if (activity.loss) throw new MustKeep("its server no longer has it, so you could not fetch it again");
     if (!activity.counts) throw new MustKeep("its server no longer admits you, so you could not fetch it again");
     // A server that was restored from a backup gets the rest from its members' browsers.
     if (activity.counts.operations < settled.operations) throw new MustKeep("its server has less of it than this browser. Open it, so that it can send the rest");

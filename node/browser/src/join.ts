@@ -39,7 +39,7 @@ export class Joiner {
     if ((await ownKey()) !== keyAtStart) throw new Error("Another tab has removed your key from this browser. Reload to join with a new one.");
     const { space } = entered.admission;
     const linksTo = link.kind === "device" && link.user ? toBase64(link.user) : undefined;
-    await this.profile.updateSpace(space, (stored) => ({ ...stored, ...entered, linksTo }));
+    await this.profile.updateSpace(space, (stored) => ({ ...stored, ...entered, linksTo, ending: undefined }));
     return space;
   }
 

@@ -33,6 +33,7 @@ export class NodeWorker {
   readonly application: Calls["application"] = (...args) => this.call("application", ...args);
   readonly checkApplication: Calls["checkApplication"] = (...args) => this.call("checkApplication", ...args);
   readonly genesis: Calls["genesis"] = (...args) => this.call("genesis", ...args);
+  readonly asFounder: Calls["asFounder"] = (...args) => this.call("asFounder", ...args);
   readonly choose: Calls["choose"] = (...args) => this.call("choose", ...args);
 
   /**

@@ -32,6 +32,10 @@ export interface Notes {
   items?: NotedItem[];
   /** The last used first. */
   elements?: NotedElement[];
+  /** The user's name, until the node of a space that they have founded has written it. */
+  ownName?: string;
+  /** See fetching.ts. */
+  isFetching?: boolean;
 }
 
 const lock = "lgos-notes";

@@ -3,7 +3,7 @@
 import { type Bytes, concat, randomBytes, toBase64 } from "./bytes.ts";
 import { completionOf, openDatabase, resultOf } from "./idb.ts";
 import { newWrappingKey, Wrapper } from "./keys.ts";
-import { type Admission, firstService, pageServer, type Server } from "./protocol.ts";
+import { type Admission, type Ending, firstService, pageServer, type Server } from "./protocol.ts";
 
 /** The seeds of two Ed25519 keys: the user's, and the one that signs session descriptions. */
 export interface Seeds {
@@ -25,6 +25,8 @@ export interface StoredSpace {
   isDevice?: boolean;
   /** What the user calls their linked devices, by key in base64. */
   deviceNames?: Record<string, string>;
+  /** Why its servers refused the user when they last answered. */
+  ending?: Ending;
   /** Wrapped; see notes.ts. */
   notes?: Bytes;
 }

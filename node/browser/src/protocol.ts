@@ -55,12 +55,29 @@ export interface Pending {
   space?: string;
 }
 
+/** setup.FounderRequest, without its identity and its signature. */
+export interface FounderRequest {
+  space: string;
+  name?: string;
+  delete?: boolean;
+}
+
+/** setup.Ending. */
+export type Ending = "removed" | "deleted";
+
 /** The server that has served the page, if one has. */
 export const pageServer = (): string => location.origin;
 
 /** A server will not take this request, however often it is asked. */
 export class Refused extends Error {
   override name = "Refused";
+
+  constructor(
+    why: string,
+    readonly ending?: Ending,
+  ) {
+    super(why);
+  }
 }
 
 /** A server is of a release that lacks a route. */
@@ -85,9 +102,9 @@ export async function post<T>(server: string, path: string, body: object, signal
   } catch (cause) {
     throw new Error(`The server at ${host} cannot be reached.`, { cause });
   }
-  const reply = (await response.json().catch(() => null)) as (T & { error?: unknown }) | null;
+  const reply = (await response.json().catch(() => null)) as (T & { error?: unknown; ending?: Ending }) | null;
   if (response.ok && reply) return { pending: response.status === 202, body: reply };
-  if ([400, 403].includes(response.status) && typeof reply?.error === "string") throw new Refused(reply.error);
+  if ([400, 403].includes(response.status) && typeof reply?.error === "string") throw new Refused(reply.error, reply.ending);
   const Failure = [404, 405].includes(response.status) ? Unsupported : Error;
   throw new Failure(`The server at ${host} could not admit you (${typeof reply?.error === "string" ? reply.error : `status ${response.status}`}).`);
 }

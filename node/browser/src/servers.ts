@@ -1,9 +1,10 @@
-// A running tab's view of its space's servers: where they are, and the ICE servers that they name now.
+// A running tab's view of its space's servers: where they are, and what they say now about the space and the user.
 
 import { fromBase64, toHex } from "./bytes.ts";
+import { endingOf } from "./ending.ts";
 import { answerLoss, type Loss, type ReportedLoss } from "./loss.ts";
 import type { Profile, StoredSpace } from "./profile.ts";
-import { type Admission, checkAdmission, firstService, type Member, post, Refused, type Server, serversOf, sleep } from "./protocol.ts";
+import { type Admission, checkAdmission, type Ending, firstService, type Member, post, Refused, type Server, serversOf, sleep } from "./protocol.ts";
 
 /** A third of the time for which a relay's credentials open new connections. */
 const refreshMs = 20 * 60_000;
@@ -13,6 +14,9 @@ const retryMs = 5_000;
 
 /** How long a boot waits for credentials to replace stored ones, which may have expired. */
 const bootWaitMs = 1_500;
+
+/** How long after its request a tab waits for some server's answer, before it shows what its disk says about the user's role. */
+const answerWaitMs = 1_000;
 
 /** The newest charter version that the page's own node knows. */
 export const newestCharter = 3;
@@ -43,10 +47,19 @@ export type Trouble = Loss | "full";
 export class Servers {
   /** The first server's limits on files, as it last stated them. */
   files: Admission["files"];
+  /** The space's, likewise. */
+  name: string;
+  ending?: Ending;
+  /** Is called after each answer. */
+  onAnswer = () => {};
+  /** Resolves when a server has answered, or none is about to. */
+  readonly asked: Promise<unknown>;
+  private readonly answers = new Map<number, Ending | undefined>(); // by service
   private escrow: Admission["escrow"];
   private current: Server[];
   private readonly iceByService = new Map<number, string[]>();
   private readonly refreshed: Promise<unknown>;
+  private lastStored: string;
 
   constructor(
     private readonly profile: Profile,
@@ -56,7 +69,12 @@ export class Servers {
     this.current = stored.servers;
     this.files = stored.admission.files;
     this.escrow = stored.admission.escrow;
-    this.refreshed = this.refreshAll();
+    this.name = stored.admission.name;
+    this.ending = stored.ending;
+    this.lastStored = JSON.stringify(this.storedParts());
+    const requests = this.current.map(({ service }) => this.refresh(service));
+    this.refreshed = Promise.all(requests);
+    this.asked = Promise.race([...requests, sleep(answerWaitMs)]);
     setInterval(() => void this.refreshAll(), refreshMs);
   }
 
@@ -93,11 +111,15 @@ export class Servers {
       this.iceByService.set(service, admission.ice_servers ?? []);
       // Only the first server knows where the others have moved. Their addresses never change.
       const moved = admission.from === undefined ? serversOf(admission, url) : [];
-      if (admission.from === undefined) this.files = admission.files;
-      if (admission.from === undefined) this.escrow = admission.escrow ?? this.escrow;
+      if (admission.from === undefined) {
+        this.files = admission.files;
+        this.escrow = admission.escrow ?? this.escrow;
+        this.name = admission.name;
+      }
       this.current = this.current.map((server) => moved.find((other) => other.service === server.service) ?? server);
-      await this.store();
+      await this.noteAnswer(service, undefined);
     } catch (error) {
+      if (error instanceof Refused && error.ending) await this.noteAnswer(service, error.ending);
       if (retries > 0 && !(error instanceof Refused)) setTimeout(() => void this.refresh(service, retries - 1), retryMs * (0.5 + Math.random()));
     }
   }
@@ -115,23 +137,37 @@ export class Servers {
     if (answers.every((state) => state === undefined)) throw new Error("No server answers.");
     const first = answers[this.current.findIndex(({ service }) => service === firstService)];
     const loss = this.isFounded && first?.loss; // a further server fetches what it lacks from the first
-    if (loss) return answerLoss({ ...this.stored, servers: this.current, admission: { ...this.stored.admission, escrow: this.escrow } }, loss);
+    if (loss === "deleted") await this.noteAnswer(firstService, loss);
+    if (loss) return answerLoss(this.withNews(this.stored), loss);
     return answers.some((state) => state?.full) ? "full" : undefined;
   }
 
-  private refreshAll(): Promise<unknown> {
+  refreshAll(): Promise<unknown> {
     return Promise.all(this.current.map(({ service }) => this.refresh(service)));
   }
 
-  private async store(): Promise<void> {
-    const { admission, servers } = this.stored;
-    const ice_servers = this.iceServers();
-    const { files, escrow } = this;
-    const before = [admission.ice_servers ?? [], servers, admission.files, admission.escrow];
-    if (JSON.stringify([ice_servers, this.current, files, escrow]) === JSON.stringify(before)) return;
-    await this.profile.updateSpace(
-      admission.space,
-      (stored) => stored && { ...stored, servers: this.current, admission: { ...stored.admission, ice_servers, files, escrow } },
-    );
+  private async noteAnswer(service: number, ending: Ending | undefined): Promise<void> {
+    this.answers.set(service, ending);
+    this.ending = endingOf(this.answers, this.ending);
+    this.onAnswer();
+    const state = JSON.stringify(this.storedParts());
+    if (state === this.lastStored) return;
+    try {
+      await this.profile.updateSpace(this.stored.admission.space, (stored) => stored && this.withNews(stored));
+      this.lastStored = state;
+    } catch {
+      // The disk is full. The next answer tries again.
+    }
+  }
+
+  private storedParts() {
+    const { files, escrow, name, ending, current: servers } = this;
+    return { servers, ending, admission: { ice_servers: this.iceServers(), files, escrow, name } };
+  }
+
+  /** Returns the profile's entry with what the servers have said since. */
+  private withNews(stored: StoredSpace): StoredSpace {
+    const parts = this.storedParts();
+    return { ...stored, ...parts, admission: { ...stored.admission, ...parts.admission } };
   }
 }

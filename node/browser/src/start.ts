@@ -5,6 +5,7 @@ import { parseAddress } from "./address.ts";
 import { fromBase64 } from "./bytes.ts";
 import type { Client } from "./client.ts";
 import { acceptLinkOf, noteWhetherDevice } from "./device-link.ts";
+import { noteIfUnfetched } from "./fetching.ts";
 import type { Waiting } from "./join.ts";
 import { forgetLink, InvalidInvitation, parseLink } from "./link.ts";
 import { Releases } from "./releases.ts";
@@ -26,6 +27,7 @@ export async function start(account: Account, onWaiting: (waiting: Waiting) => v
   if (named) await account.select(named.admission.space);
   const stored = await account.current();
   if (!stored) throw new NoInvitation("This browser has not joined a space. Open the invitation link that you were given.");
+  await noteIfUnfetched(account.profile, stored).catch(() => {}); // a full disk can be read
   const seeds = await account.profile.seeds(stored);
   const member = await account.joiner.member(seeds, fromBase64(stored.admission.space));
   const client = new Tab(account, seeds, stored.admission, new Servers(account.profile, stored, member), releases);

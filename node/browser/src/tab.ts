@@ -7,6 +7,7 @@ import { fromBase64 } from "./bytes.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "./client.ts";
 import { Drafts } from "./drafts.ts";
 import { FinalityWatch } from "./finality.ts";
+import { takeOverName } from "./founder.ts";
 import { StoreLock } from "./lock.ts";
 import type { Seeds } from "./profile.ts";
 import type { Admission } from "./protocol.ts";
@@ -22,7 +23,6 @@ const stopped = { signaling: false, beacon: false, quorum: false, peers: 0, pend
 export class Tab implements Client {
   readonly identity: Uint8Array;
   readonly spaceID: string;
-  readonly spaceName: string;
   readonly isPersonal: boolean;
   readonly quota: number;
   readonly admitter: Admitter;
@@ -50,7 +50,6 @@ export class Tab implements Client {
   ) {
     this.identity = fromBase64(servers.member.identity);
     this.spaceID = admission.space;
-    this.spaceName = admission.name;
     this.isPersonal = admission.kind === "personal";
     this.quota = admission.quota ?? 0;
     this.drafts = new Drafts(admission.space);
@@ -59,6 +58,8 @@ export class Tab implements Client {
       if (pending > this.status.pending) this.finality?.wrote();
       this.update({ pending });
     });
+    servers.onAnswer = () => this.update({ ending: servers.ending });
+    servers.onAnswer();
     this.admitter = new Admitter(this, account.worker, servers);
     this.upgrader = new Upgrader(servers);
     this.lock = new StoreLock(this.store, {
@@ -76,6 +77,10 @@ export class Tab implements Client {
       this.lock.release();
     });
     addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
+  }
+
+  get spaceName(): string {
+    return this.servers.name;
   }
 
   read(request: string, fields?: Fields): Promise<Fields> {
@@ -172,7 +177,7 @@ export class Tab implements Client {
       () => this.read("view_finality"),
       (finality) => update({ finality }),
     );
-    await this.finality.start();
+    await Promise.all([this.finality.start(), servers.asked, takeOverName(this).catch(() => {})]); // without a name, the page asks for one
     update({ phase: "running" });
     void navigator.serviceWorker?.register("offline.js").catch(() => {}); // a private window may have none
   }

@@ -129,11 +129,11 @@ export class Profile {
   /** The paths that its pages have requested. */
   requested = [];
 
-  static async launch(name, {args = [], webgpu = false, browser = 'chromium', executablePath = which(browser)} = {}) {
+  static async launch(name, {args = [], webgpu = false, hasTouch = false, browser = 'chromium', executablePath = which(browser)} = {}) {
     const profile = new Profile();
     profile.name = name;
     const usual = webgpu ? [...chromiumArgs.filter(arg => !/gpu|rasterizer/.test(arg)), '--enable-unsafe-webgpu'] : chromiumArgs;
-    const options = {executablePath, viewport: {width: 1024, height: 640}, timeout: deadline};
+    const options = {executablePath, hasTouch, viewport: {width: 1024, height: 640}, timeout: deadline};
     profile.context = browser === 'chromium'
       ? await chromium.launchPersistentContext(resolve('profiles', name), {...options, args: [...usual, ...args], chromiumSandbox: false, reducedMotion: 'reduce'})
       : await (await firefox.launch({...options, channel: 'moz-firefox'})).newContext(options); // the pinned playwright-core cannot open a lasting profile of Firefox

@@ -126,7 +126,7 @@ async function linking(ann) {
   await linksOf(ann).getByRole('link', {name: named}).waitFor();
   await assertAccessible(ann, 'spaces-document');
 
-  await ann.page.getByText('the other plan').click({modifiers: ['Control']});
+  await ann.page.getByText('the other plan').click();
   await ann.role('textbox', 'Document text').getByText(planText).waitFor();
   await ann.page.goBack();
   await ann.role('textbox', 'Document text').getByText('Agenda').waitFor();

@@ -9,6 +9,7 @@ import { explain, routeTo, Shared, useSpace, useStatus, useWrite } from "../stat
 import { useDeletion } from "../trash/deletion.tsx";
 import type { DocumentCard } from "../views.ts";
 import { count, IconButton, maxTitle } from "../widgets.tsx";
+import { AddressTitles } from "./addresses.tsx";
 import { findPassage, type Passage, positionOf } from "./anchors.ts";
 import { Carets, Present } from "./carets.tsx";
 import { Comparison } from "./comparison.tsx";
@@ -106,6 +107,7 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
 
   // Each keystroke renders this component. The same elements again are not rendered again.
   const still = useMemo(() => ({ present: <Present />, carets: <Carets />, highlights: <CommentHighlights />, panel: <Panel /> }), []);
+  const titles = useMemo(() => <AddressTitles slots={session.titles} />, [session]);
   const comparison = useMemo(() => compared && <Comparison lines={compared} />, [compared]);
   const toolbar = useMemo(() => <Toolbar enabled={editable} />, [editable]);
   const deleted = useMemo(() => <DeletedBlocks document={card.document} />, []);
@@ -157,6 +159,7 @@ export function OpenDocument({ card }: { card: DocumentCard }) {
         </div>
       </div>
       {still.highlights}
+      {titles}
       <p class="pane-footer document-footer">{`${count(card.words, "word")} · created by ${nameOf(card.author)}`}</p>
     </WorkspaceContext.Provider>
   );

@@ -2,6 +2,7 @@
 import { hex } from "../bytes.ts";
 import { warnOfLeaving } from "../drafts.ts";
 import { explain, report, Shared } from "../state.ts";
+import { addressPlugin, type TitleSlot } from "./addresses.tsx";
 import { highlightPlugin } from "./highlights.ts";
 import { History } from "./history.ts";
 import { imagePlugin } from "./images.ts";
@@ -16,6 +17,7 @@ export interface Session extends BoundEditor {
   client: EditorClient;
   element: HTMLElement;
   save: Shared<SaveState>;
+  titles: Shared<TitleSlot[]>;
 }
 
 const sessions = new Map<string, Session>();
@@ -40,8 +42,9 @@ export function openSession(tab: EditorClient, id: Uint8Array, line?: Line): Ses
     save.update(() => state);
   };
   const client = line ? lineClient(tab, id, line) : tab;
-  const session = { ...createEditor(element, client, id, { show, refused }, history), key, client, element, save };
+  const session = { ...createEditor(element, client, id, { show, refused }, history), key, client, element, save, titles: new Shared<TitleSlot[]>([]) };
   session.editor.registerPlugin(highlightPlugin());
+  session.editor.registerPlugin(addressPlugin(session.titles), (plugin, others) => [plugin, ...others]); // before those that take Backspace
   session.editor.registerPlugin(pastePlugin());
   session.editor.registerPlugin(imagePlugin(session.editor, tab, id));
   sessions.set(key, session);

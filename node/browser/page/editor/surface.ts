@@ -15,6 +15,16 @@ export interface BoundEditor {
   sync: DocumentSync;
 }
 
+/** A click or a tap opens a link. One that ends a drag has selected text, and one with Alt or Shift is for editing too. */
+function followLink(event: MouseEvent): boolean {
+  const href = (event.target as Element).closest("a")?.getAttribute("href");
+  const isForEditing = event.altKey || event.shiftKey || getSelection()?.isCollapsed === false;
+  if (!href || !isSafeLink(href) || isForEditing) return false;
+  event.preventDefault();
+  openLink(href);
+  return true;
+}
+
 export function createEditor(element: HTMLElement, client: EditorClient, id: Uint8Array, listener: Listener, history?: History): BoundEditor {
   // Plugins repair documents, such as ragged tables. If every reader did that, each repair would call for another.
   let applying: Transaction | undefined;
@@ -35,13 +45,8 @@ export function createEditor(element: HTMLElement, client: EditorClient, id: Uin
     extensions: [...extensions(), binding],
     editorProps: {
       attributes: { role: "textbox", "aria-label": "Document text", "aria-multiline": "true", class: "prose" },
-      handleClick(_view, _pos, event) {
-        const href = (event.target as Element).closest("a")?.getAttribute("href");
-        if (!href || !isSafeLink(href) || !(event.ctrlKey || event.metaKey)) return false;
-        openLink(href);
-        return true;
-      },
       handleDOMEvents: {
+        click: (_view, event) => followLink(event),
         // The browser's own menu.
         beforeinput(_view, event) {
           if (event.inputType !== "historyUndo" && event.inputType !== "historyRedo") return false;

@@ -6,6 +6,7 @@ import { hex } from "../bytes.ts";
 import { ProjectChoice } from "../choices.tsx";
 import { ElementLink, titleIn, titleOf } from "../elements.tsx";
 import { isElementID, useRead } from "../read.ts";
+import { useRedirect } from "../redirect.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { useDeletion } from "../trash/deletion.tsx";
 import { Empty, IconButton, submitTo } from "../widgets.tsx";
@@ -21,11 +22,12 @@ export function Feeds({ hub, element }: { hub: HubView; element: string }) {
   const { canWrite } = useSpace();
   const [creating, setCreating] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
+  const redirect = useRedirect();
   const first = hub.feeds.at(0)?.feed.element;
   useEffect(() => {
     // Another user's new feed must not replace the one that opened by itself.
-    if (first && !isElementID(element)) location.replace(routeTo("hub", first));
-  }, [first, element]);
+    if (first && !isElementID(element)) redirect(routeTo("hub", first));
+  }, [first, element, redirect]);
   const endCreating = (mayMoveFocus: boolean) => {
     setCreating(false);
     if (mayMoveFocus) button.current?.focus();

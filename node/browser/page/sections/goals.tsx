@@ -5,6 +5,7 @@ import { type Plan, useWholePlan } from "../goals/plan.ts";
 import { Icon } from "../icons.tsx";
 import { Split } from "../layout.tsx";
 import { isElementID, reach, useLoaded } from "../read.ts";
+import { useRedirect } from "../redirect.ts";
 import { routeTo, useSpace, useWrite } from "../state.ts";
 import { Creator } from "../widgets.tsx";
 
@@ -18,11 +19,12 @@ export function Goals({ element }: { element: string }) {
   const open = goals.find(({ goal }) => hex(goal) === element);
   const [opened, setOpened] = useState<string>();
   const home = useHome(plan, open ? "" : element);
+  const redirect = useRedirect();
   useEffect(() => {
     if (home === undefined) return;
     setOpened(element);
-    location.replace(home);
-  }, [home, element]);
+    redirect(home);
+  }, [home, element, redirect]);
 
   const show = (route: string) => {
     setOpened(undefined);

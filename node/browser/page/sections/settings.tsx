@@ -2,6 +2,7 @@ import { hex } from "../bytes.ts";
 import { ExportSpace } from "../export/space.tsx";
 import { SlowConnection } from "../settings/connection.tsx";
 import { Devices } from "../settings/devices.tsx";
+import { FounderPanel } from "../settings/founder.tsx";
 import { Lending } from "../settings/lending.tsx";
 import { Models } from "../settings/models.tsx";
 import { Recordings } from "../settings/recordings.tsx";
@@ -15,7 +16,7 @@ import { Sheet } from "../widgets.tsx";
 export function Settings() {
   const { client } = useSpace();
   return (
-    <Sheet title="Settings" about="These apply to this browser only.">
+    <Sheet title="Settings" about="Unless they say otherwise, these apply to this browser only.">
       <section class="panel">
         <h2>Your account</h2>
         <Recovery client={client} />
@@ -37,6 +38,7 @@ export function Settings() {
           <Restore account={client.account} />
         </details>
       </section>
+      <FounderPanel />
       <section class="panel">
         <h2>Export</h2>
         <ExportSpace />

@@ -116,7 +116,8 @@ export function Recovery({ client }: { client: Client }) {
   );
 }
 
-export function Restore({ account }: { account: Account }) {
+/** `open` gets the first space that was restored. */
+export function Restore({ account, open = (id) => account.show(id) }: { account: Account; open?: (id: string) => Promise<void> | void }) {
   const [file, setFile] = useState<File>();
   const [passphrase, setPassphrase] = useState("");
   const [busy, setBusy] = useState(false);
@@ -129,7 +130,7 @@ export function Restore({ account }: { account: Account }) {
     try {
       const { restored, problems } = await account.restore(file, passphrase);
       setProblems(problems);
-      if (problems.length === 0) await account.show(restored[0]);
+      if (problems.length === 0) await open(restored[0]);
       else setFirst(restored.at(0));
     } catch (error) {
       setProblems([explain(error)]);
@@ -156,7 +157,7 @@ export function Restore({ account }: { account: Account }) {
       ))}
       {first !== undefined && (
         <p>
-          The other spaces are restored. <button onClick={() => void account.show(first)}>Open them</button>
+          The other spaces are restored. <button onClick={() => void open(first)}>Open them</button>
         </p>
       )}
     </div>

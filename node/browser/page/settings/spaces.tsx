@@ -67,7 +67,7 @@ export function Spaces({ client }: { client: Client }) {
                   Open
                 </button>
               )}
-              {space.id !== spaceID && space.stored && (
+              {space.id !== spaceID && space.stored && space.ending !== "deleted" && (
                 <button aria-label={`Drop the copy of ${space.name}`} title={aboutDropping} disabled={dropping} onClick={() => void dropCopy(space)}>
                   Drop the copy
                 </button>

@@ -1,13 +1,14 @@
 // The form that founds another space on the open one's server.
 import { useState } from "preact/hooks";
 import { formatAddress } from "../../src/address.ts";
+import { passOnName } from "../../src/founder.ts";
 import type { SpaceKind } from "../../src/protocol.ts";
 import { clip } from "../bytes.ts";
 import { explain, useSpace } from "../state.ts";
 import { submitTo } from "../widgets.tsx";
 
 /** The server's limit, in bytes. */
-const maxName = 100;
+export const maxName = 100;
 
 const about: Record<SpaceKind, string> = {
   project: "You own it, and invite its members.",
@@ -28,6 +29,7 @@ export function Founding() {
     setFailure(undefined);
     try {
       const space = await client.account.joiner.found(client.spaceID, clip(name.trim(), maxName).trim(), kind);
+      await passOnName(client, space).catch(() => {}); // the new space then asks for one
       location.assign(formatAddress({ space, route: "" }));
     } catch (error) {
       setFailure(explain(error));

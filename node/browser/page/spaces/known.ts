@@ -1,5 +1,5 @@
 // What this tab knows of the profile's spaces without opening them: their notes, and what their servers last said.
-import { type SpaceSummary, summaryOf } from "../../src/account.ts";
+import { type SpaceSummary, summariesOf } from "../../src/account.ts";
 import { type Activity, askActivity, newChanges, seenChanges } from "../../src/activity.ts";
 import type { Client } from "../../src/client.ts";
 import { withDisks } from "../../src/dropping.ts";
@@ -34,8 +34,9 @@ export async function loadSpaces({ account: { profile } }: Client): Promise<void
   const spaces = await profile.spaces();
   const stored = await withDisks(spaces);
   const notes = await Promise.all(spaces.map((space) => readNotes(profile, space)));
+  const summaries = summariesOf(spaces);
   knownSpaces.update(() =>
-    spaces.map((space, i) => ({ ...summaryOf(space), notes: notes[i], stored: stored.includes(space), activity: activities.get(space.admission.space) })),
+    spaces.map((space, i) => ({ ...summaries[i], notes: notes[i], stored: stored.includes(space), activity: activities.get(space.admission.space) })),
   );
 }
 

@@ -27,6 +27,13 @@ function Changes({ space }: { space: KnownSpace }) {
 
 export function News({ space }: { space: KnownSpace }) {
   const { at, unread, unsent } = space.notes;
+  if (space.ending === "deleted") {
+    return (
+      <span class="space-news">
+        <small>Its founder has deleted it{space.stored && ". This browser still has a copy"}</small>
+      </span>
+    );
+  }
   return (
     <span class="space-news">
       <Changes space={space} />

@@ -70,7 +70,7 @@ function SpaceList({ onClose }: { onClose: () => void }) {
       </ul>
       <Founding />
       <p class="muted">
-        Join, drop or remove a space under{" "}
+        Join, drop or remove a space, and rename or delete one that you have created, under{" "}
         <a href={routeTo("settings")} onClick={close}>
           Settings
         </a>

@@ -18,6 +18,7 @@ const calls: Calls = {
   application: async (...args) => (await bundled).application(...args),
   checkApplication: async (...args) => (await bundled).checkApplication(...args),
   genesis: async (...args) => (await bundled).genesis(...args),
+  asFounder: async (...args) => (await bundled).asFounder(...args),
   async choose(update, records) {
     const artefact = (await bundled).choose(update, records);
     const hash = artefact && toHex(new Uint8Array(await crypto.subtle.digest("SHA-256", artefact)));

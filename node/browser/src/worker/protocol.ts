@@ -1,17 +1,18 @@
 // The calls from the page to the node's worker. The worker carries them out one at a time, and answers each, in order.
 
 import type { Bytes } from "../bytes.ts";
-import type { Application, Member } from "../protocol.ts";
+import type { Application, FounderRequest, Member } from "../protocol.ts";
 import type { Update } from "../releases.ts";
 import type { DiskRecord, Effect, Input, Page } from "../step.ts";
 
 export interface Calls {
-  /** Ed25519, which not every browser has in Web Crypto. ../../internal/bridge/keys.go has this and the next four. */
+  /** Ed25519, which not every browser has in Web Crypto. ../../internal/bridge/keys.go has this and the next five. */
   publicKey: (seed: Bytes) => Promise<Bytes>;
   member: (identitySeed: Bytes, space: Bytes, addressKey: Bytes) => Promise<Member>;
   application: (invitationSeed: Bytes, space: Bytes, identity: Bytes) => Promise<Application>;
   checkApplication: (application: Application, space: Bytes) => Promise<boolean>;
   genesis: (ownerSeed: Bytes, offer: object) => Promise<Bytes>;
+  asFounder: (identitySeed: Bytes, request: FounderRequest) => Promise<object>;
   /** Has the launcher choose the release that `open` starts. It returns its hash, or nothing for the bundled one. */
   choose: (update: Update, records: DiskRecord[]) => Promise<string | undefined>;
   /** Creates a node from a setup.Setup in JSON, in place of the previous one. */

@@ -3,7 +3,7 @@
 import "go-wasm-exec";
 import { decode, encode } from "cborg";
 import { type Bytes, utf8 } from "../bytes.ts";
-import type { Application, Member } from "../protocol.ts";
+import type { Application, FounderRequest, Member } from "../protocol.ts";
 import type { Update } from "../releases.ts";
 import type { DiskRecord, Effect, Input } from "../step.ts";
 import type { Opened, Stepped } from "./protocol.ts";
@@ -26,6 +26,7 @@ interface Exports {
   application(invitationSeed: Bytes, space: Bytes, identity: Bytes): Bytes | Error;
   checkApplication(application: Bytes, space: Bytes): boolean;
   genesis(ownerSeed: Bytes, offer: Bytes): Bytes | Error;
+  asFounder(identitySeed: Bytes, request: Bytes): Bytes | Error;
   choose(update: Bytes, records: Uint8Array): Bytes | Error;
   open(setup: string, commit: string, record: boolean, verified: Bytes, verify: Verify): Opened | Error;
   step(monoMs: number, wallMs: number, input: Uint8Array, accepted: number, done: (result: GoStepped) => void): null | Error;
@@ -98,6 +99,10 @@ export class Wasm {
 
   genesis(ownerSeed: Bytes, offer: object): Bytes {
     return orThrow(this.go.genesis(ownerSeed, toJSON(offer)));
+  }
+
+  asFounder(identitySeed: Bytes, request: FounderRequest): object {
+    return fromJSON(orThrow(this.go.asFounder(identitySeed, toJSON(request)))) as object;
   }
 
   /** Returns the verified artefact to run, or nothing for the bundled one. */

@@ -75,7 +75,7 @@ function Running({ client, status }: { client: Client; status: Status }) {
   const space = useMemo(() => {
     if (!access || access.role === "none") return undefined;
     const whole = spaceOf(client, access, names, roomTitles, delegates);
-    return isDeleted ? { ...whole, canWrite: false, isAdmin: false } : whole;
+    return isDeleted ? { ...whole, canWrite: false, asReader: "In a deleted space", isAdmin: false } : whole;
   }, [client, access, names, roomTitles, delegates, isDeleted]);
   const name = knownSpaces.use().find(({ id }) => id === client.spaceID)?.name ?? client.spaceName;
   const [isFetching, endFetching] = useFetching(client);
@@ -133,6 +133,7 @@ function spaceOf(client: Client, access: Views["view_access"] & { role: Role }, 
     memberCount: member_count,
     delegates,
     canWrite: role !== "guest",
+    asReader: "As a guest",
     isAdmin: role === "admin" || role === "owner",
     me: access.me.user,
     isDevice: me !== hex(client.identity),

@@ -39,6 +39,8 @@ export interface Space {
   sealed: boolean;
   epoch: number;
   canWrite: boolean;
+  /** If not, this says why. It begins a sentence that goes on with "you". */
+  asReader: string;
   isAdmin: boolean;
   members: Member[];
   memberCount: number;

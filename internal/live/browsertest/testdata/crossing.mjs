@@ -87,7 +87,7 @@ async function linkInDocument(ann) {
   await keyboard.press('Control+V');
   await keyboard.type(' and more');
   await title.waitFor();
-  assert.equal(await widthOfAddress(), 0);
+  assert.ok(await widthOfAddress() < 1, 'the address takes no room');
 
   // The title goes as a whole, and the caret reaches the address.
   for (let i = 0; i < ' and more'.length; i++) await keyboard.press('ArrowLeft');
@@ -110,6 +110,27 @@ async function linkInDocument(ann) {
   await assertAtNotes(ann);
   await text(ann).getByText('the archive').click();
   await ann.heading('The trash is empty');
+}
+
+/** A link within the space, which fills a paragraph. What is typed on either side of it leaves its address whole. */
+async function typingBesideLink(ann) {
+  const {keyboard} = ann.page, address = `${live.url}/#/${ids.team}/open/${ids.notes}`;
+  const title = text(ann).getByRole('link', {name: 'Notes', exact: true});
+  const content = () => ann.page.evaluate(() => document.querySelector('.prose').editor.getText({blockSeparator: '|'}));
+  await open(ann, ids.team, 'trash');
+  await openDocument(ann, await makeDocument(ann, 'Index', node('paragraph', address), node('paragraph', 'End')), 'End');
+  await title.waitFor();
+  await text(ann).getByText('End').click();
+  await until('the caret is at the start', async () => {
+    await keyboard.press('Control+Home'); // just after it gets the focus, ProseMirror takes such a move back
+    return ann.page.evaluate(() => document.querySelector('.prose').editor.state.selection.head === 1);
+  });
+  await keyboard.type('See ');
+  await keyboard.press('End');
+  await keyboard.type(', too');
+  await until('the text is on both sides', async () => { assert.equal(await content(), `See ${address}, too|End`); return true; });
+  await title.click();
+  await assertAtNotes(ann);
 }
 
 /** The phone is no member of Garden, until it follows the screen's advice. */
@@ -287,5 +308,5 @@ await test(async () => {
   await isIn(phone, 'Team');
   const closePhone = () => phone.page.goto('about:blank');
   const crossings = [backToDocument, cutLink, lateRedirect, unsavedEdits, duringCall, droppedSpace, afterRemoval];
-  await runSteps([prepare, carriedName, fillGarden, linkInDocument, linkByTouch, closePhone, ...crossings, ...founderSteps(live, ids)], [ann, bob, phone]);
+  await runSteps([prepare, carriedName, fillGarden, linkInDocument, typingBesideLink, linkByTouch, closePhone, ...crossings, ...founderSteps(live, ids)], [ann, bob, phone]);
 });

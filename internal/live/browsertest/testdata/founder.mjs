@@ -83,6 +83,7 @@ export function founderSteps(live, ids) {
     await banner.waitFor();
     await bob.message('Keep a copy');
     assert.equal(await bob.role('textbox', 'Message').count(), 0, 'the copy takes no writes');
+    await bob.page.getByText('In a deleted space you can read this channel').waitFor();
     await assertAccessible(bob, 'founder-deleted');
     await live.kill();
     await bob.page.reload();

@@ -32,7 +32,7 @@ interface Props {
 }
 
 export function Log({ channel, thread, latest, unread, threads, target, placeholder, startThread, children }: Props) {
-  const { canWrite } = useSpace();
+  const { canWrite, asReader } = useSpace();
   const { archived } = useStandings()(channel);
   const { page, showEarlier, showLater, showLatest } = useHistory(latest, thread, target);
   const { box, onScroll, keepPlace, followEnd } = useScrolling(page, target);
@@ -85,7 +85,7 @@ export function Log({ channel, thread, latest, unread, threads, target, placehol
           </button>
         </p>
       )}
-      {!canWrite && <p class="pane-footer">As a guest you can read this {thread ? "thread" : "channel"}, but not write in it.</p>}
+      {!canWrite && <p class="pane-footer">{asReader} you can read this {thread ? "thread" : "channel"}, but not write in it.</p>}
       {canWrite && archived && <p class="pane-footer">This channel is archived. Its creator and admins can reopen it.</p>}
       {canWrite && !archived && <Composer channel={channel} thread={thread} placeholder={placeholder} onSend={toLatest} />}
     </>

@@ -70,7 +70,8 @@ export function addressPlugin(slots: Shared<TitleSlot[]>): Plugin {
   };
   const destroy = (element: globalThis.Node) => slots.update((all) => all.filter((slot) => slot.element !== element));
   const decorate = ({ from, to, target }: FoundAddress) => [
-    Decoration.inline(from, to, { class: "titled-address" }),
+    Decoration.inline(from, from + 1, { class: "address-start" }),
+    Decoration.inline(from + 1, to, { class: "address-rest" }),
     Decoration.widget(to, () => open(target), { key: `${target.space} ${target.element}`, side: -1, marks: [], stopEvent: () => true, destroy }),
   ];
   return new Plugin({

@@ -23,7 +23,7 @@ const neighbours: Record<Stage, [Stage?, Stage?]> = {
 
 export function Board({ columns }: { columns: Column[] }) {
   const { goal } = useScope();
-  const { canWrite } = useSpace();
+  const { canWrite, asReader } = useSpace();
   const write = useWrite();
   const dragged = useRef<{ card: Card; from: Stage } | undefined>(undefined);
   const [target, setTarget] = useState<Stage>();
@@ -91,7 +91,7 @@ export function Board({ columns }: { columns: Column[] }) {
         {columns.filter(({ name, count }) => name !== "planned" || count > 0).map(column)}
       </div>
       <p class="pane-footer" id="board-help">
-        {canWrite ? "Click a task or press Enter to edit it. Drag it to move it, or press the left or right arrow." : "As a guest you can open tasks, but not change them."}
+        {canWrite ? "Click a task or press Enter to edit it. Drag it to move it, or press the left or right arrow." : `${asReader} you can open tasks, but not change them.`}
       </p>
       <p class="visually-hidden" aria-live="polite">
         {announcement}

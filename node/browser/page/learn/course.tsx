@@ -80,7 +80,7 @@ function TeachersScreens({ syllabus }: { syllabus: Syllabus }) {
 }
 
 function Contents({ syllabus }: { syllabus: Syllabus }) {
-  const { canWrite } = useSpace();
+  const { canWrite, asReader } = useSpace();
   const { course, modules } = syllabus;
   const { percent, completed, required, average, complete } = course.standing;
   const left = lessonsOf(syllabus).filter(({ optional, studied }) => !optional && !studied);
@@ -94,7 +94,7 @@ function Contents({ syllabus }: { syllabus: Syllabus }) {
             {average !== null && <Figure label="Average score" value={String(average)} note="Of 100" />}
           </div>
         ) : (
-          <p class="muted">As a guest you can read the lessons, but your progress is not recorded.</p>
+          <p class="muted">{asReader} you can read the lessons, but your progress is not recorded.</p>
         )}
         <NextStep course={course} />
         {modules.map(({ module, title, lessons }) => (

@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function Conversation({ room, channel, last, showEarlier }: Props) {
-  const { me, canWrite } = useSpace();
+  const { me, canWrite, asReader } = useSpace();
   const write = useWrite();
   const reply = useView("view_channel", { channel, last });
   const chat = reply?.found ? reply : undefined;
@@ -63,7 +63,7 @@ export function Conversation({ room, channel, last, showEarlier }: Props) {
             />
           ))}
         </div>
-        {!canWrite && <p class="pane-footer">As a guest you can read this room, but not write in it.</p>}
+        {!canWrite && <p class="pane-footer">{asReader} you can read this room, but not write in it.</p>}
         {canWrite && room.member && <Composer channel={channel} placeholder={`Write to ${room.title}`} onSend={() => (follows.current = true)} />}
         {canWrite && room.barred && <p class="pane-footer">You were removed from this room. A member can add you again.</p>}
         {canWrite && !room.member && !room.barred && (

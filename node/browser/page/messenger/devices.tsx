@@ -37,7 +37,7 @@ export function useDeviceRequest(): <T>(action: string, request: () => Promise<T
 }
 
 export function Devices({ devices }: { devices: Overview["devices"] }) {
-  const { canWrite } = useSpace();
+  const { canWrite, asReader } = useSpace();
   const write = useWrite();
   const discard = useDeletion();
   const [name, setName] = useState(defaultName);
@@ -67,7 +67,7 @@ export function Devices({ devices }: { devices: Overview["devices"] }) {
           <button disabled={name.trim() === ""}>Save</button>
         </form>
       ) : (
-        <p class="muted">Guests have no devices, so they take no calls and fetch no files.</p>
+        <p class="muted">{asReader} you have no devices, so you take no calls and fetch no files.</p>
       )}
     </Sheet>
   );

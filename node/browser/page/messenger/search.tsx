@@ -9,7 +9,7 @@ const maxPhrase = 400;
 
 /** Shows the user's saved search, which the node keeps to the messages that the user may still read. */
 export function Search({ overview: { rooms, search } }: { overview: Overview }) {
-  const { canWrite, nameOf } = useSpace();
+  const { canWrite, asReader, nameOf } = useSpace();
   const { running, run } = useAgent("roomsearch");
   const [phrase, setPhrase] = useState(search?.phrase ?? "");
   const submit = async () => {
@@ -29,7 +29,7 @@ export function Search({ overview: { rooms, search } }: { overview: Overview }) 
           </button>
         </form>
       ) : (
-        <p class="muted">Guests cannot search rooms.</p>
+        <p class="muted">{asReader} you cannot search rooms.</p>
       )}
       {search && (
         <p class="muted room-text" role="status">

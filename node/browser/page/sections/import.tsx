@@ -35,7 +35,7 @@ function enqueue(client: Client, file: File): void {
 }
 
 export function Import() {
-  const { client, canWrite } = useSpace();
+  const { client, role, canWrite, asReader } = useSpace();
   const entries = imports.use();
   const [over, setOver] = useState(false);
   const add = (files?: FileList | null) => [...(files ?? [])].forEach((file) => enqueue(client, file));
@@ -71,8 +71,8 @@ export function Import() {
           />
         </label>
       ) : (
-        <Empty icon="import" title="Guests cannot import files">
-          Ask an admin to make you a member.
+        <Empty icon="import" title={`${asReader} you cannot import files`}>
+          {role === "guest" && "Ask an admin to make you a member."}
         </Empty>
       )}
       <ul class="rows" aria-label="Imports" aria-live="polite">

@@ -40,7 +40,7 @@ const termsOf = ({ share, hours, battery, kinds, validator, operand_bytes }: Lim
 });
 
 export function Lending() {
-  const { client, canWrite } = useSpace();
+  const { client, canWrite, asReader } = useSpace();
   const write = useWrite();
   const [status, setStatus] = useState<ComputeStatus>();
   const [offload, chooseOffload] = useState(wantsOffload(client));
@@ -52,7 +52,7 @@ export function Lending() {
     const timer = setInterval(() => void refresh(), pollMs);
     return () => clearInterval(timer);
   }, [client]);
-  if (!canWrite) return <p class="muted">Guests neither lend nor borrow devices.</p>;
+  if (!canWrite) return <p class="muted">{asReader} you neither lend nor borrow devices.</p>;
   if (!status) return null;
 
   const lend = async (on: boolean) => {

@@ -70,11 +70,11 @@ function SpaceList({ onClose }: { onClose: () => void }) {
       </ul>
       <Founding />
       <p class="muted">
-        Join, drop or remove a space, and rename or delete one that you have created, under{" "}
+        Join, drop or remove a space under{" "}
         <a href={routeTo("settings")} onClick={close}>
           Settings
         </a>
-        .
+        . There its founder can also rename or delete the open one.
       </p>
     </dialog>
   );

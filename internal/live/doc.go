@@ -92,11 +92,13 @@
 //   - "POST /join": The printed links: JSON with "token", "identity" and address_key. The response has the genesis, and an
 //     address with its certificate. In a sealed space it has the status 202 and the offer to sign, or the space's id.
 //   - "POST /admission": The same response for an identity with a role, which signs the space and its address key. With an
-//     "application" instead of a role, 202 until that is decided.
+//     "application" instead of a role, 202 until that is decided. A 403 has the "ending" "removed" or "deleted" if either
+//     is its reason.
 //   - "POST /found": For the same proof with "name" and "kind", 202 and the offer to sign. With "genesis" too, or if
 //     repeated, the new space's id.
+//   - "POST /founder": For "space", "identity", and either "name" or "delete", all signed by the founder, an empty object.
 //   - "POST /activity": For up to 32 proofs in "members", each space's "operations", and the "changes" that other users
-//     have made; or the "loss" of its "keys" or "content".
+//     have made; or the "loss" of its "keys" or "content", or that it is "deleted". The first server adds its "name".
 //   - Other POST routes: Deciding applications, a further beacon's first start and keys, returning an escrow, and upgrades.
 //   - /signal: A WebSocket to signaling. A client signs a nonce with its address key, whose certificate selects the space.
 //   - "GET /health": JSON with "status", "peers", "beacons" and reachable_beacons. "ok", and "waiting" for a founding, have

@@ -1,6 +1,7 @@
 package compute
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -59,6 +60,22 @@ func (c *Checker) gaveUpDefect(h sim.HostID, life uint32, hadFailed bool) *truth
 		return nil
 	}
 	return truth.GapIn(c.History.Truth.Host(h), life, truth.GivesUpTasks)
+}
+
+// silenceDefect returns the known defect that explains why a selected worker did not respond to a task, or nil.
+func (c *Checker) silenceDefect(h sim.HostID, t *model.Operation) *truth.KnownGap {
+	return cmp.Or(c.gaveUpDefect(h, c.History.Lives[h], c.served.failures[assignment{h, t.ID}] > 0), c.lostConsentDefect(h, t.Space.ID))
+}
+
+// lostConsentDefect returns the known defect by which a host has come back from a crash without the consent that its user had given
+// again, or nil.
+func (c *Checker) lostConsentDefect(h sim.HostID, space decode.Key) *truth.KnownGap {
+	k := hostSpace{h, space}
+	r := c.lastConsent[k]
+	if r == nil || !r.On || !r.HostDown || !c.idle.everWithdrew[k] || c.reportedConsent[h] {
+		return nil
+	}
+	return truth.GapIn(c.History.Truth.Host(h), r.Life, truth.ForgetsConsent)
 }
 
 // unservedDefect returns the known defect that explains why some workers did not serve a public task, or nil.

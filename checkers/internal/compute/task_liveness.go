@@ -225,7 +225,7 @@ func (d *taskLiveness) checkWorkersResponded(t *model.Operation, asked []*model.
 		return true
 	}
 	h := silent.Host
-	v := taskViolation(t, h).Known(d.gaveUpDefect(h, d.History.Lives[h], d.served.failures[assignment{h, t.ID}] > 0))
+	v := taskViolation(t, h).Known(d.silenceDefect(h, t))
 	return d.failUnless(p, excuse, v, t,
 		"got no %s from selected device %s of host %d, which had consent and was idle", what, decode.ShortID(silent.Chain.Device), h)
 }

@@ -2,7 +2,7 @@ package truth
 
 import "github.com/lifegraph-os/lgos-sim/internal/source/released"
 
-// The defects of private tasks in v0.2 to v0.7.
+// The defects of tasks up to v0.7.
 const (
 	AcceptsInvalidInputs Gap = "accepts-invalid-inputs"
 	NoFreivalds          Gap = "no-freivalds"
@@ -12,6 +12,7 @@ const (
 	DeadlinesIgnoreSleep Gap = "deadlines-ignore-sleep"
 	TasksIgnoreCredit    Gap = "tasks-ignore-credit"
 	TrustsLastIndex      Gap = "trusts-last-index"
+	ForgetsConsent       Gap = "forgets-consent"
 )
 
 func taskDefects() (rows []KnownGap) {
@@ -65,6 +66,14 @@ func taskDefects() (rows []KnownGap) {
 			Gap: NoOperands, Build: build, FixedIn: "after " + released.V07,
 			What:    "knows no kept operands, and no side of a matrix above 1,024",
 			Instead: "It denies the requests and fields for operands, gets no such task, and ignores evidence about one.",
+		})
+	}
+	for _, build := range []string{released.V01, released.V02, released.V03, released.V04, released.V05, released.V06, released.V07} {
+		rows = append(rows, KnownGap{
+			Gap: ForgetsConsent, Build: build, FixedIn: "after " + released.V07,
+			What:       "returns to an earlier withdrawal if it loses power just after its user has consented again",
+			Properties: []string{"compute/worker-responds"},
+			Instead:    "It computes once the user consents again.",
 		})
 	}
 	return rows

@@ -45,7 +45,10 @@ func (r *Records) Restore(disk []step.Record, j *journal.Journal, c *compute.Com
 	r.Persist(j, c, out)
 }
 
-// Persist writes and deletes records so that the disk agrees with the compute layer. A refusal is committed strictly.
+// Persist writes and deletes records so that the disk agrees with the compute layer.
+//
+// The commit of a new offer answers the user's request, so the deletion of a refusal goes ahead of this step's other effects. Otherwise
+// a power loss just after that reply would bring the refusal back, while the log tells all requesters that the host computes.
 func (r *Records) Persist(j *journal.Journal, c *compute.Compute, out *step.Effects) {
 	var refusals []*journal.Log
 	var puts []step.Record
@@ -65,7 +68,11 @@ func (r *Records) Persist(j *journal.Journal, c *compute.Compute, out *step.Effe
 	}
 	r.stored, r.failed = refusals, false
 	if len(puts)+len(deletes) > 0 {
-		out.Commit(commitID, len(puts) > 0, puts, deletes)
+		last := len(out.List)
+		out.Commit(commitID, true, puts, deletes)
+		if len(deletes) > 0 {
+			out.List = slices.Insert(out.List[:last], 0, out.List[last])
+		}
 	}
 }
 

@@ -1,10 +1,12 @@
 package replica
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -154,12 +156,15 @@ func (b *Beacon) persist(k *beaconSpace, out *step.Effects) {
 }
 
 // recoverFromPeers makes a space intact again by catching up with the other beacons.
+//
+// An answer to any request since recoverAt first came is good, however late. So a round still takes answers while the next ones ask.
+// Otherwise a beacon whose round trip to one of the majority outlasts a round would never recover.
 func (b *Beacon) recoverFromPeers(k *beaconSpace, now time.Duration, out *step.Effects) {
 	switch {
 	case k.recoveryTarget == 0 && now >= k.recoverAt:
 		k.recoverAt = now + roundTimeout
-		done := func([]step.Addr, *step.Effects) { k.recoveryTarget = k.log.Count() }
-		b.quorums.begin(&round{space: k.space, topic: wire.TopicHeads, done: done, failed: func() {}}, now)
+		done := func([]step.Addr, *step.Effects) { k.recoveryTarget = cmp.Or(k.recoveryTarget, k.log.Count()) }
+		b.quorums.begin(&round{space: k.space, topic: wire.TopicHeads, grace: timing.LongestWait, done: done, failed: func() {}}, now)
 	case k.recoveryTarget > 0 && k.persisted >= k.recoveryTarget:
 		k.markIntact(out)
 	}

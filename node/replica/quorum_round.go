@@ -25,6 +25,7 @@ type round struct {
 	set      []*journal.Entry // parents first
 	proposed Placement        // not active yet, but a quorum of it must answer too
 	deadline time.Duration
+	grace    time.Duration // for which a read still takes answers after its deadline, without asking again
 	votes    []vote
 	done     func(by []step.Addr, out *step.Effects)
 	failed   func()

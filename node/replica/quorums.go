@@ -249,7 +249,7 @@ func (q *Quorums) tryFinish(r *round, now time.Duration, out *step.Effects) bool
 	if r.topic == wire.TopicOps {
 		return q.tryFinishWrite(r, now, out)
 	}
-	if now >= r.deadline {
+	if now >= r.deadline+r.grace {
 		r.failed()
 		return true
 	}
@@ -272,7 +272,7 @@ func (q *Quorums) compare(s *space, l *overlay.Link, now time.Duration) {
 // ask sends a read's request to a beacon that does not agree yet, unless one is in flight. If the request would only
 // repeat the last one, one side lacks what the other has, so they also reconcile.
 func (q *Quorums) ask(r *round, v *vote, now time.Duration, out *step.Effects) {
-	if r.agrees(v) {
+	if r.agrees(v) || now >= r.deadline {
 		return
 	}
 	s, l := r.space, q.host.Links.Reach(v.beacon, out)

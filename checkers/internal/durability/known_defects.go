@@ -1,6 +1,9 @@
 package durability
 
 import (
+	"slices"
+
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -20,6 +23,18 @@ func (d *Checker) evictionDefect(e *sim.Event, denial fullDiskDenial) *truth.Kno
 // reserveDefect returns the known defect by which an event's host has kept no reserve for its user's writes, or nil.
 func (d *Checker) reserveDefect(e *sim.Event) *truth.KnownGap {
 	return truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
+}
+
+// recoveryDefect returns the known defect by which an operation's author, a beacon, has not recovered from the others, or nil.
+func (d *Checker) recoveryDefect(o *model.Operation) *truth.KnownGap {
+	t := d.History.Truth
+	isFar := func(beacon sim.HostID) bool { return 2*t.Net.Between(beacon, o.Host) >= t.Node.Round }
+	hasFarBeacon := func(p *model.PlacementProposal) bool { return slices.ContainsFunc(p.Beacons, isFar) }
+	mustRecover := t.Host(o.Host).Beacon && t.MayLackMarker(o.Host)
+	if !mustRecover || !slices.ContainsFunc(d.History.PlacementsInForce(o.Host, decode.ToKey(o.Header.Space)), hasFarBeacon) {
+		return nil
+	}
+	return truth.GapIn(t.Host(o.Host), d.History.Lives[o.Host], truth.NeedsNearBeacons)
 }
 
 // rollbackDefect returns the known defect of a later boot of an operation's author that refused it, or nil.

@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -131,7 +132,7 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 		case skip != "":
 			property.Skip(skip)
 		default:
-			property.FailUnless(excuse, report.At(due, h).Ops(p.op.ID).Known(d.rollbackDefect(p.op)),
+			property.FailUnless(excuse, report.At(due, h).Ops(p.op.ID).Known(cmp.Or(d.rollbackDefect(p.op), d.recoveryDefect(p.op))),
 				"operation %s (%s), which host %d saved at %v, never became durable; the deadline was %v, after all faults",
 				p.op, p.op.Kind, h, p.saved, due)
 		}

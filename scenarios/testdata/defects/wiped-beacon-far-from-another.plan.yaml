@@ -1,5 +1,4 @@
-# On a network with very long round trips, a beacon that has lost its disk later signs a checkpoint, which never becomes durable. The cause
-# is not known (durability/eventual-durability).
+# A beacon of v0.7 has lost its disk, and its round trip to one of the others outlasts a round (durability/eventual-durability).
 lgos-sim-plan: 1
 seed: 3890109397876791
 nodes: 6
@@ -22,11 +21,13 @@ scenario:
   groups:
     - name: owners
       count: 1
+      build: v0.7
       all: true
       role: owner
       device: laptop
     - name: people
       count: 1
+      build: v0.7
       spaces:
         - project
       all: true
@@ -36,6 +37,7 @@ scenario:
       leaf: true
     - name: visitors
       count: 1
+      build: v0.7
       spaces:
         - lobby
       all: true
@@ -44,14 +46,17 @@ scenario:
       leaf: true
     - name: beacons
       count: 1
+      build: v0.7
       all: true
       beacon: true
     - name: beacon-2
       count: 1
+      build: v0.7
       all: true
       beacon: true
     - name: beacon-3
       count: 1
+      build: v0.7
       all: true
       beacon: true
   node:

@@ -64,6 +64,7 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 		s.finish(p, wire.Refused)
 		return
 	}
+	s.dropAbandoned(p)
 	if s.turnsAway(p) { // finding the difference would take the link's time too
 		s.turnAway(p, f)
 		return

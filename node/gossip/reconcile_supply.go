@@ -189,6 +189,23 @@ func (s *spaceSync) turnsAway(p *partner) bool {
 	return s.g.overlay.Pace().OneRequester && s.now < p.waitsSince+timing.LongestWait && slices.ContainsFunc(s.partners, isServed)
 }
 
+// dropAbandoned ends the session that a partner's new pull replaces on another link to the same peer.
+//
+// A requester ends a pull without a word if a pack brings nothing new, and its next may take the other link. It would then be turned
+// away in favour of itself, and might have no other source. One that has got nothing since its earlier pull may still be waiting for
+// that, behind a queue.
+func (s *spaceSync) dropAbandoned(p *partner) {
+	if !s.g.overlay.Pace().OneRequester {
+		return
+	}
+	for _, q := range s.partners {
+		isOtherLink := q != p && q.peerRecord == p.peerRecord
+		if isOtherLink && s.isServing(q) && q.server.theirs < p.server.theirs {
+			q.server.isTurnedAway, q.server.isSending = true, false
+		}
+	}
+}
+
 // isCrowdedOut reports whether a requester must turn elsewhere although turnsAway has let its session begin.
 //
 // All peers of a returning node pull at once, before it can know that its link is slow. A first pack needs no room in a window, so

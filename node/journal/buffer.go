@@ -16,6 +16,7 @@ const (
 	maxShares       = limits.WaitingShares // all peers together may use this multiple of the limits
 	maxMissing      = 256                  // ids that one call of Missing returns
 	deepGap         = 2                    // depth from which a gap is too long to fetch parent by parent
+	largeParent     = 16 << 10             // bytes of a parent that takes several round trips itself, so a gap behind it is too long as well
 	missingOpBytes  = 128                  // memory charged per missing parent, on top of the waiting operation
 )
 
@@ -148,6 +149,9 @@ func (b *buffer) await(o *op.Operation, missing []op.ID, peer step.Addr) *waiter
 	depth := 0
 	if n := b.wanted[o.ID]; n != nil { // no need to request it while it is buffered
 		depth = n.depth + 1
+		if len(o.Bytes) >= largeParent {
+			depth = max(depth, deepGap)
+		}
 		w.isExcused = true
 		b.dequeue(n)
 		b.setEvicted(n, false)

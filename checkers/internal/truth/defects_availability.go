@@ -8,6 +8,8 @@ const (
 	ReceiptsWithoutAncestors Gap = "receipts-without-ancestors"
 	EvictsPromisedAncestors  Gap = "evicts-promised-ancestors"
 	NoSampledAnchors         Gap = "no-sampled-anchors"
+	NeedsNearBeacons         Gap = "needs-near-beacons"
+	StallsOnAncestors        Gap = "stalls-on-ancestors"
 )
 
 func availabilityDefects() (rows []KnownGap) {
@@ -40,5 +42,18 @@ func availabilityDefects() (rows []KnownGap) {
 			Instead:    "It keeps the write itself.",
 		})
 	}
-	return rows
+	for _, build := range []string{released.V04, released.V05, released.V06, released.V07} {
+		rows = append(rows, KnownGap{
+			Gap: NeedsNearBeacons, Build: build, FixedIn: "after " + released.V07,
+			What:       "as a beacon, never recovers from a lost disk if its round trip to one that it needs outlasts a round",
+			Properties: []string{"durability/eventual-durability"},
+			Instead:    "It stays out of quorums.",
+		})
+	}
+	return append(rows, KnownGap{
+		Gap: StallsOnAncestors, Build: released.V07, FixedIn: "after " + released.V07,
+		What:       "leaves the link idle for seconds while a beacon fetches a write's large ancestors from the writer",
+		Properties: []string{"availability/quorum-serves"},
+		Instead:    "The write is durable in the next round.",
+	})
 }

@@ -1,5 +1,5 @@
-# A write's ancestors come from an author who is cut off from the beacon. The beacon requests them by id while it also pulls them, and
-# the write's next request waits for that lossy link, so it is durable 1.7 s late (availability/quorum-serves).
+# A write's large ancestors come from an author who is cut off from the beacon. The beacon's second pull took its other link to the
+# writer, and was turned away in favour of its first, so the write was durable late (availability/quorum-serves).
 lgos-sim-plan: 1
 seed: 2
 nodes: 3

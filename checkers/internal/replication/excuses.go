@@ -9,7 +9,7 @@ import (
 type excuses struct {
 	noQuorum, congested, recoveryBlocked, content, noHonestQuorum *report.Excuse
 	outsideCore, noCoreQuorum, unreachable, byzantine, restarted  *report.Excuse
-	retired, priorityFault                                        *report.Excuse
+	retired, priorityFault, contested                             *report.Excuse
 }
 
 func declareExcuses(t *report.Table) excuses {
@@ -22,6 +22,7 @@ func declareExcuses(t *report.Table) excuses {
 		outsideCore:     t.Excuse("outside-core", truth.SkipOutsideCore),
 		noCoreQuorum:    t.Excuse("no-core-quorum", truth.SkipNoCoreQuorum),
 		unreachable:     t.Excuse("replicas-unreachable", "replicas not reliably reachable"),
+		contested:       t.Excuse("replica-interrupted", "the only other replica that answered was interrupted between two pages"),
 		byzantine:       t.Excuse("byzantine-replicas", "Byzantine replicas"),
 		restarted:       t.Excuse("replica-restarted", "replica restarted"),
 		retired:         t.Excuse("retired-replicas", truth.SkipRetired),

@@ -55,7 +55,7 @@ func declareAvailability(t *report.Table) availabilityProperties {
 		queriesAccepted: t.Liveness("queries-accepted",
 			"A node does not deny a well-formed query or other view across spaces that it may read."),
 		remoteFetch: t.Liveness("remote-fetch",
-			"A view across spaces is served fresh if replicas of each space are reachable.", x.unreachable),
+			"A view across spaces is served fresh if replicas of each space are reachable.", x.unreachable, x.contested),
 		priorityReplication: t.Liveness("priority-replication",
 			"A priority beacon stores each operation of its subgraph soon after all full replicas have it.", x.priorityFault),
 	}

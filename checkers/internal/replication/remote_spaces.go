@@ -101,7 +101,8 @@ func (a *Availability) checkViewAcross(x *attempt, due time.Duration) (spaces []
 	if x.served > 0 {
 		a.props.remoteFetch.Check()
 	} else {
-		a.props.remoteFetch.FailUnless(a.props.excuses.unreachable.If(!inReach), x.violation(due),
+		isContested := slices.ContainsFunc(spaces, func(s *model.Space) bool { return a.mayStayContested(x, s) })
+		a.props.remoteFetch.FailUnless(cmp.Or(a.props.excuses.unreachable.If(!inReach), a.props.excuses.contested.If(isContested)), x.violation(due),
 			"host %d did not fetch the spaces for request %d, made at %v, from their replicas", x.Host, x.ID, x.At)
 	}
 	switch {
@@ -155,6 +156,18 @@ func (a *Availability) checkFullCopy(x *attempt, k *model.OpSet) (owed bool) {
 		a.props.completeAnswers.Skip("marked stale")
 	}
 	return a.servesInTime(x, a.mayVouch(x, near), all, pages(k.Space), 0) || a.allServeInTime(x, k.Space, near, all)
+}
+
+// mayStayContested reports whether a view may have been stale because of a holder that a fault interrupted between two pages.
+//
+// That holder has then said that it has more than the only reliable one. No node can tell whether the latter withholds operations, so
+// it must not call the copy fresh, and must wait for the remaining pages until the round ends. A second reliable holder decides it.
+func (a *Availability) mayStayContested(x *attempt, s *model.Space) bool {
+	t, all := a.History.Truth, a.holders(s.ID)
+	near := a.reachable(x, all)
+	hasWaited := x.RepliedAt >= x.At+t.Node.Round*7/8 // clocks drift
+	mayHaveBegun := func(h sim.HostID) bool { return !slices.Contains(near, h) && !t.Severed(x.Host, h, x.At, x.RepliedAt) }
+	return len(near) == 1 && hasWaited && pages(s) > 0 && slices.ContainsFunc(all, mayHaveBegun)
 }
 
 // reachable returns the servers that a host could reach throughout the round of its request.

@@ -1,5 +1,5 @@
-# A view across spaces waits for a page from a replica that is cut off for 3 s. It stays with that replica although another answers, and
-# the remaining pages outlast the round (availability/remote-fetch).
+# A replica is cut off for 3 s, and then sends pages that outlast the round. The only other one says that it has nothing, which the
+# reader cannot tell from withholding, so the view is stale.
 lgos-sim-plan: 1
 seed: 2946089276935242
 nodes: 4

@@ -6,7 +6,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
 )
 
-// excuses are the circumstances in which a correct node may violate a property. The applications' oracles have none.
+// excuses are the circumstances in which a correct node may violate a property. Of the applications' oracles, only that of files has any.
 type excuses struct {
 	lostDisk, fullDisk, stranded, excerpt, hostDown, outsideCore     *report.Excuse
 	unsavedWrite, rolledBack, namedVersion, parentLimit, userChanged *report.Excuse

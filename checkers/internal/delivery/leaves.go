@@ -103,7 +103,8 @@ func (d *Checker) leafLimit(space decode.Key, contacts []sim.HostID) time.Durati
 	return time.Duration(turns)*t.BridgeTurn() + t.Settle()
 }
 
-// cannotBridge returns why the promise has not covered a leaf's contact since the last scan, or "".
+// cannotBridge returns why the promise has not covered a leaf's contact since the last scan, or "". The story leaf-offline-for-minutes.yaml
+// fails without these limits.
 func (d *Checker) cannotBridge(h, contact sim.HostID, isAhead bool, at time.Duration) string {
 	why := d.cannotFetch(h, &knownPeer{peer: contact}, isAhead, at)
 	switch {

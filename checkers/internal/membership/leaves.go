@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/container"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/report"
@@ -28,15 +29,27 @@ func (o *Overlay) hasLeafChanged(at time.Duration) bool {
 	return o.leafChangedAt != 0 && at < o.leafChangedAt+o.repairTime()
 }
 
-// leavesAmongByzantine returns the leaves of a space that have a connection to a Byzantine replica. A leaf keeps fewer bridges than an
-// invitation needs anchors to be sure of an honest one, so all may be Byzantine until their turns end. The property
-// delivery/leaf-catches-up bounds for how long that keeps news from it.
+// leavesAmongByzantine returns the leaves of a space whose own choice of bridges has led to a Byzantine replica, and to no honest host
+// of the mesh. A leaf keeps fewer bridges than an invitation needs anchors to be sure of an honest one, and cannot tell which are.
+// The property delivery/leaf-catches-up bounds for how long that keeps news from it.
+//
+// A connection that an attacker has opened counts only if the invitation names that attacker. There must also be enough Byzantine hosts
+// and other leaves for all the places, or one would be free for a host of the mesh.
 func (o *Overlay) leavesAmongByzantine(space decode.Key) (leaves []sim.HostID) {
-	replicates := func(h sim.HostID) bool { return slices.Contains(o.truth.Host(h).Spaces, [32]byte(space)) }
-	isByzantine := func(c *model.Conn) bool { return !o.truth.Host(c.Peer).Honest && replicates(c.Peer) }
-	for i := range o.hosts {
-		h := sim.HostID(i)
-		if o.hosts[h].isLeaf && replicates(h) && slices.ContainsFunc(o.conns.AllOpen(h), isByzantine) {
+	replicas := o.truth.HostsOf(space)
+	isInMesh := func(h sim.HostID) bool { return o.truth.Host(h).Honest && !o.hosts[h].isLeaf }
+	outsideMesh := len(replicas) - container.CountFunc(replicas, isInMesh)
+	for _, h := range replicas {
+		if !o.hosts[h].isLeaf {
+			continue
+		}
+		isByzantineBridge := func(c *model.Conn) bool {
+			isContact := o.truth.Contacts != nil && slices.Contains(o.truth.Contacts(space, h), c.Peer)
+			return !o.truth.Host(c.Peer).Honest && slices.Contains(replicas, c.Peer) && (c.Dialed || isContact)
+		}
+		leadsToMesh := func(c *model.Conn) bool { return slices.Contains(replicas, c.Peer) && isInMesh(c.Peer) }
+		conns, others := o.conns.AllOpen(h), outsideMesh-1
+		if others > o.truth.Receipts && slices.ContainsFunc(conns, isByzantineBridge) && !slices.ContainsFunc(conns, leadsToMesh) {
 			leaves = append(leaves, h)
 		}
 	}

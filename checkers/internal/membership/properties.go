@@ -8,10 +8,14 @@ type overlayProperties struct {
 	fixedLinks                                                           *report.Property
 	connectivity, failureDetection, leafRejoins                          *report.Property
 	symmetricViews, activeViewsFill, passiveViewsFill, stableViews       *report.Property
+
+	byzantineBridges *report.Excuse
 }
 
 func declareOverlayProperties(t *report.Table) overlayProperties {
+	byzantineBridges := t.Excuse("byzantine-bridges", "a leaf's bridges lead only to Byzantine hosts and other leaves")
 	return overlayProperties{
+		byzantineBridges: byzantineBridges,
 		liveConnections: t.Safety("live-connections",
 			"A node adds a peer to an active view only over an open connection to that peer."),
 		distinctNeighbours: t.Safety("distinct-neighbours",
@@ -21,7 +25,7 @@ func declareOverlayProperties(t *report.Table) overlayProperties {
 		passiveViewSize: t.Safety("passive-view-size",
 			"No passive view exceeds its configured size."),
 		connectivity: t.Liveness("connectivity",
-			"Once the network has settled, the honest hosts of a space are connected through honest hosts."),
+			"Once the network has settled, the honest hosts of a space are connected through honest hosts.", byzantineBridges),
 		fixedLinks: t.Safety("fixed-links",
 			"Under a fixed topology, honest hosts are neighbours only along its links, and along all of them once the network has settled."),
 		failureDetection: t.Liveness("failure-detection",

@@ -96,17 +96,10 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	if usesAnyConn {
 		size, inside, outside = o.topology(space, true).largestComponent()
 	}
-	var leftOut []sim.HostID
-	if cutOff := o.truth.CutOffByDistance(space); outside != 0 && len(cutOff) > 0 {
+	cutOff := o.truth.CutOffByDistance(space)
+	if outside != 0 && len(cutOff) > 0 {
 		o.props.connectivity.Skip(truth.SkipTooFar)
-		leftOut = cutOff
-	}
-	if leaves := o.leavesAmongByzantine(space); outside != 0 && len(leaves) > 0 {
-		o.props.connectivity.Skip("leaf with Byzantine bridges")
-		leftOut = slices.Concat(leftOut, leaves)
-	}
-	if len(leftOut) > 0 {
-		rest := o.topology(space, usesAnyConn).without(leftOut)
+		rest := o.topology(space, usesAnyConn).without(cutOff)
 		hosts = len(rest.hosts)
 		size, inside, outside = rest.largestComponent()
 	}
@@ -120,8 +113,10 @@ func (o *Overlay) checkConnectivity(at time.Duration, space decode.Key, hosts, s
 	case hosts-size <= o.truth.Exposed: // the eclipse checker covers these
 		p.Skip("hosts with only Byzantine anchors")
 	default:
-		p.Check()
-		p.Fail(report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size).Known(o.splitDefect(space, inside, outside)),
+		rest := o.topology(space, usesAnyConn).without(slices.Concat(cutOff, o.leavesAmongByzantine(space)))
+		restSize, _, _ := rest.largestComponent()
+		v := report.At(at, outside, inside).Space(space).Want("%d hosts connected", hosts).Got("%d", size).Known(o.splitDefect(space, inside, outside))
+		p.FailUnless(o.props.byzantineBridges.If(len(rest.hosts)-restSize <= o.truth.Exposed), v,
 			"no path through honest hosts led from host %d to host %d in space %s after %v without faults",
 			outside, inside, decode.ShortID(space), o.repairTime())
 	}

@@ -160,11 +160,12 @@ func RateUnderLoss(t *truth.Truth, h sim.HostID) (total float64) {
 }
 
 // RelayTime returns for how long a space's operations so far keep the slow uplinks busy through which a fixed topology leads them. No
-// other path can take that load, whoever has written or awaits an operation. It is 0 if nodes find their own peers.
+// other path can take that load, whoever has written or awaits an operation. It is 0 if nodes find their own peers, or if
+// fast links lead around the slow ones, as they do in a ring with one phone.
 func (b *History) RelayTime(space decode.Key) (total time.Duration) {
 	const copies = 2 // as for any backlog on a slow link
 	t := b.Truth.Truth
-	if t.Links == nil {
+	if t.Links == nil || !b.needsSlowRelays(space) {
 		return 0
 	}
 	for i := range t.Hosts {
@@ -182,4 +183,29 @@ func (b *History) RelayTime(space decode.Key) (total time.Duration) {
 		total += up
 	}
 	return total
+}
+
+// needsSlowRelays reports whether some hosts of a fixed topology are connected only through slow ones. A host that is Byzantine, or
+// outside the core, is no way around those.
+func (b *History) needsSlowRelays(space decode.Key) bool {
+	t := b.Truth
+	hosts := t.HostsOf(space)
+	isFastRelay := func(h sim.HostID) bool { return !HasSlowLink(t.Truth, h) && t.Serves(h) }
+	if !slices.ContainsFunc(hosts, func(h sim.HostID) bool { return HasSlowLink(t.Truth, h) }) {
+		return false
+	}
+	first := slices.IndexFunc(hosts, isFastRelay)
+	if first < 0 {
+		return true
+	}
+	reached := map[sim.HostID]bool{hosts[first]: true}
+	for todo := []sim.HostID{hosts[first]}; len(todo) > 0; todo = todo[1:] {
+		for _, peer := range t.Links(space, todo[0]) {
+			if !reached[peer] && isFastRelay(peer) {
+				todo = append(todo, peer)
+			}
+			reached[peer] = true
+		}
+	}
+	return len(reached) < len(hosts)
 }

@@ -208,7 +208,7 @@ func (e *ending) checkReleased(u *upload) {
 	case e.isLost(deletion) || e.isLost(u.op): // acknowledged-writes decides whether that is allowed
 		p.Skip("no honest host has the deletion or the file's operation")
 		return
-	case start == truth.Forever:
+	case start == truth.Forever: // not due: file-retained demands the opposite, as in file-without-checkpoints.yaml
 		p.Skip("the deletion may still be in the trash")
 		return
 	case e.end.Cut != "" || t.HasClockFaults() || e.History.Truth.CoreClock().Uninterrupted(start, span) > e.end.At:

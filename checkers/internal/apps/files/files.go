@@ -96,6 +96,8 @@ type oracle struct {
 	apps.Env
 	intact, kept, served, becomesDurable, copies, retained, released *report.Property
 
+	excuses excuses
+
 	uploads   []*upload
 	byOp      map[decode.Key]*upload
 	announced []holder         // the accepted keep_file requests
@@ -105,9 +107,11 @@ type oracle struct {
 }
 
 func newOracle(env apps.Env, t *report.Table) apps.Oracle {
+	x := declareExcuses(t)
 	o := &oracle{
-		Env:    env,
-		intact: t.Safety("file-integrity", "A fetched file, attachment or image is the one that was given, byte for byte."),
+		Env:     env,
+		excuses: x,
+		intact:  t.Safety("file-integrity", "A fetched file, attachment or image is the one that was given, byte for byte."),
 		kept: t.Liveness("file-kept",
 			"Content that was reported durable can be fetched without its author, while fewer than w of the hosts that may keep it are out of reach."),
 		served: t.Liveness("file-fetch-served",
@@ -118,7 +122,7 @@ func newOracle(env apps.Env, t *report.Table) apps.Oracle {
 			"In the end durable content is on its author's disk, and on every beacon of its space or else on w other hosts. From release 6 on, lost copies are replaced."),
 		retained: t.Safety("file-retained",
 			"The trash can give back what it shows: its author's host and every beacon keep deleted content, however short of room, until it leaves the trash. "+
-				"Content that its author restores in time on that host outlives an erasure."),
+				"Content that its author restores in time on that host outlives an erasure.", x.expiredEarly, x.cannotRepublish),
 		released: t.Liveness("file-released",
 			"The content of a deleted file, attachment or document leaves the disks when it has left the trash or, without a trash, after five minutes."),
 

@@ -1,6 +1,7 @@
 package files
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -68,28 +69,27 @@ func (e *ending) checkRetainedByAuthor(u *upload) {
 
 func (e *ending) checkRetainedByBeacons(u *upload) {
 	p, t := e.retained, e.History.Truth
-	switch {
-	case u.op.MayBeErasedEarly():
+	if u.op.MayBeErasedEarly() { // that takes it out of the trash; file-counts-against-the-allowance.yaml needs this
 		p.Skip("its author had it erased")
 		return
-	case t.HasClockFaults():
-		p.Skip("a clock may have jumped")
-		return
 	}
+	mayHaveExpired := t.HasClockFaults() && !e.isOffered(u) // what the checkpoints' times still offer must stay, whatever the clocks show
 	keepers, w := e.keepersOf(u)
 	copies := container.CountFunc(keepers, func(h sim.HostID) bool {
 		return e.stored[copyOf{u.op.ID, h}] >= u.size || !t.Host(h).Honest || e.History.MayHaveLostDisk(h, u.At)
 	})
-	p.Check()
 	if copies < w {
-		p.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID).Want("%d", w).Got("%d", copies).Known(e.defectOfEviction(u, keepers...)),
+		v := report.At(e.end.At, u.Host).Ops(u.op.ID).Want("%d", w).Got("%d", copies).Known(e.defectOfEviction(u, keepers...))
+		p.FailUnless(e.excuses.expiredEarly.If(mayHaveExpired), v,
 			"too few beacons have the deleted content of request %d (%s) of host %d, which can still be restored", u.ID, u.Kind, u.Host)
+	} else {
+		p.Check()
 	}
-	e.checkRetainedByEachBeacon(u, keepers)
+	e.checkRetainedByEachBeacon(u, keepers, e.excuses.expiredEarly.If(mayHaveExpired))
 }
 
 // checkRetainedByEachBeacon checks that content in the trash has reached the beacons that are new, or that lost it.
-func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
+func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID, excuse *report.Excuse) {
 	has := func(h sim.HostID) bool { return e.stored[copyOf{u.op.ID, h}] >= u.size }
 	hasSource := slices.ContainsFunc(keepers, func(h sim.HostID) bool { return has(h) && e.keeps(h) })
 	isDue := e.end.Cut == "" && e.History.Truth.Calm+e.History.Truth.Liveness()+e.transferTime(u.size) <= e.end.At+e.transferTime(0)
@@ -99,7 +99,7 @@ func (e *ending) checkRetainedByEachBeacon(u *upload, keepers []sim.HostID) {
 	for _, h := range keepers {
 		isPlaced := slices.ContainsFunc(e.History.PlacementsInForce(h, u.Space), func(x *model.PlacementProposal) bool { return slices.Contains(x.Beacons, h) })
 		if isPlaced && e.keeps(h) && !has(h) {
-			e.retained.Fail(report.At(e.end.At, h).Ops(u.op.ID).Known(e.defectOfRetention(u, keepers...)),
+			e.retained.FailUnless(excuse, report.At(e.end.At, h).Ops(u.op.ID).Known(e.defectOfRetention(u, keepers...)),
 				"beacon %d lacks the deleted content of request %d (%s) of host %d, which can still be restored", h, u.ID, u.Kind, u.Host)
 		}
 	}
@@ -116,13 +116,14 @@ func (e *ending) checkRestored(u *upload) {
 	mayBeGoneAgain := func(o *model.Operation) bool {
 		return len(e.facts.Deletions[model.ElementOf(o, 0)]) > 0 || o.Schedules() != nil
 	}
-	if !e.mustRepublish(u, restoration) || slices.ContainsFunc(copies, mayBeGoneAgain) {
-		e.retained.Skip("its author's host may be unable to publish it again")
-		return
-	}
-	e.retained.Check()
-	if !slices.ContainsFunc(copies, func(o *model.Operation) bool { return e.stored[copyOf{o.ID, u.Host}] > 0 }) {
-		e.retained.Fail(report.At(e.end.At, u.Host).Ops(u.op.ID, restoration.Op).Known(e.defectOfRewrite(u)),
+	switch {
+	case slices.ContainsFunc(copies, func(o *model.Operation) bool { return e.stored[copyOf{o.ID, u.Host}] > 0 }):
+		e.retained.Check()
+	case e.mayBeUnwanted(u, restoration) || slices.ContainsFunc(copies, mayBeGoneAgain):
+		e.retained.Skip("it was erased at its author's request, invalidated or deleted again")
+	default:
+		v := report.At(e.end.At, u.Host).Ops(u.op.ID, restoration.Op).Known(e.defectOfRewrite(u))
+		e.retained.FailUnless(e.republicationExcuse(u, restoration), v,
 			"host %d has lost the content of its request %d (%s), although it restored that in time, at %v", u.Host, u.ID, u.Kind, restoration.At)
 	}
 }
@@ -157,17 +158,26 @@ func (e *ending) hasErasedKey(u *upload) bool {
 	})
 }
 
-// mustRepublish reports whether the host of a restoration had the right and the room to publish content again, for the same readers.
-func (e *ending) mustRepublish(u *upload, restoration *model.Request) bool {
-	t, space := e.History.Truth, u.op.Space
+// mayBeUnwanted reports whether restored content may have gone for another reason than the deletion that was undone.
+func (e *ending) mayBeUnwanted(u *upload, restoration *model.Request) bool {
 	isOutrun := func(schedule *model.Operation) bool { return !follows(schedule, e.History.Ops[restoration.Op]) }
-	switch {
-	case t.HasClockFaults() || u.op.MayBeErasedEarly() || !slices.ContainsFunc(u.op.Schedules(), isOutrun):
-		return false
-	case restoration.HostDown || !e.holdsOwnContent(u) || !t.Works(u.Host, truth.DiskSpace, restoration.At, e.end.At):
-		return false
-	case e.mayLoseAccess(u.Request, u, e.end.At) || e.mayEndWithoutEffect(u.op) || space.HasQuota(u.Identity):
-		return false
+	if u.op.MayBeErasedEarly() || !slices.ContainsFunc(u.op.Schedules(), isOutrun) {
+		return true
 	}
-	return space.RightsOps[0].Secrecy != model.JoinedHistory && !e.mayGoWithWhole(u, truth.Forever)
+	return e.mayEndWithoutEffect(u.op) || e.mayGoWithWhole(u, truth.Forever)
+}
+
+// republicationExcuse returns why the host of a restoration may have been unable to publish content again, or nil. A restart is no
+// reason, since the restoration and the content are on its disk.
+func (e *ending) republicationExcuse(u *upload, restoration *model.Request) *report.Excuse {
+	t, space := e.History.Truth, u.op.Space
+	lacksData := !e.holdsOwnContent(u)
+	lacksRoom := !t.Works(u.Host, truth.DiskSpace, restoration.At, e.end.At)
+	lacksRight := e.mayLoseAccess(u.Request, u, e.end.At) || space.HasQuota(u.Identity)
+	mayHaveNewcomers := slices.ContainsFunc(space.RightsOps, func(r *model.RightsOp) bool { return !follows(u.op, r.Op) })
+	wouldShowHistory := space.RightsOps[0].Secrecy == model.JoinedHistory && mayHaveNewcomers
+	return cmp.Or(
+		e.excuses.cannotRepublish.If(lacksData || lacksRoom || lacksRight || wouldShowHistory),
+		e.excuses.expiredEarly.If(t.HasClockFaults()),
+	)
 }

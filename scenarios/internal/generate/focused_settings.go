@@ -114,7 +114,7 @@ func (x *focusedDraft) supplyRareSettings(s *spec.Scenario) {
 	if x.Version < everySettingVersion {
 		return
 	}
-	if x.strategy == nil && x.OneIn("validation", 10) { // a flood within the limits on rates would need more than the whole CPU
+	if x.OneIn("validation", 10) {
 		s.Node.Validation = x.Time("validation", time.Millisecond, 20*time.Millisecond)
 	}
 	if s.Network.Kind == "regions" && x.OneIn("one site", 6) {

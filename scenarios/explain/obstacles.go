@@ -79,7 +79,9 @@ func (k *walk) findStop(h sim.HostID) obstacle {
 func isBetween(a, b sim.HostID) func(*results.Fault) bool {
 	return func(f *results.Fault) bool {
 		hosts, from, to := hostsOf(f, "hosts"), hostsOf(f, "from"), hostsOf(f, "to")
-		return hosts.Has(a) || hosts.Has(b) || from.Has(a) && to.Has(b) || from.Has(b) && to.Has(a)
+		isOnEither := hosts.Has(a) || hosts.Has(b)
+		separates := from.Has(a) && to.Has(b) || from.Has(b) && to.Has(a)
+		return isOnEither || separates
 	}
 }
 

@@ -84,7 +84,7 @@ func (s *subject) findParting(t *trace) *parting {
 }
 
 // addParting adds the end of the last link, with the exchange that it cut off. A parting long ago is only the start of the story: the
-// overlay had time to mend it, so what matters is the attempts since.
+// overlay had time to reconnect, so what matters is the attempts since.
 func (w *storyBuilder) addParting() {
 	p := w.s.parting
 	host, peer := p.conn.host, p.conn.peer

@@ -69,7 +69,8 @@ func (t *trace) sampleWaits(at time.Duration, v sim.View) {
 		q := todo[0]
 		_, isAsked := s.answers[q]
 		isDown, exists := s.down[q.host]
-		if isAsked || isDown || !exists || q.Work == "" || v.Liar(q.host) {
+		canAnswer := exists && !isDown && !v.Liar(q.host)
+		if isAsked || q.Work == "" || !canAnswer {
 			continue
 		}
 		s.answers[q] = t.ask(v, q)

@@ -61,7 +61,8 @@ func (d *documents) onReply(r *model.Request, reply *step.Reply) {
 
 func (d *documents) onNote(h *model.History, e *sim.Event) {
 	kind, shown, o := e.Effect.(*step.Note).Kind, d.shown[e.Host], h.LastNotedOp
-	if kind == step.NoteAuthored && o != nil && o.Honest && o.Kind == "accept_suggestion" && h.RequestOf(o) != nil {
+	isSignedHonestly := kind == step.NoteAuthored && o != nil && o.Honest
+	if isSignedHonestly && o.Kind == "accept_suggestion" && h.RequestOf(o) != nil {
 		d.accept(o, apps.As[apps.Values](h.RequestOf(o).Body).Element("suggestion"))
 	}
 	if len(shown) == 0 || kind != step.NoteApplied && kind != step.NoteAuthored {

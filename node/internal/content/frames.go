@@ -306,10 +306,15 @@ func (s *Store) servesTo(peer step.Addr, it *item) bool {
 	if it.operand != nil {
 		return it.operand.isOwn && s.Tasks.MayRead(peer, it.operand) && s.isIntact(it)
 	}
-	if s.Beacon && it.inTrash && slices.Contains(s.beacons(it.log), peer) {
+	if s.sharesTrash(peer, it) {
 		return s.isIntact(it)
 	}
 	return s.serves(it)
+}
+
+// sharesTrash reports whether an item is in the trash, and both this node and a peer are beacons.
+func (s *Store) sharesTrash(peer step.Addr, it *item) bool {
+	return s.Beacon && it.inTrash && slices.Contains(s.beacons(it.log), peer)
 }
 
 func (s *Store) isIntact(it *item) bool {

@@ -69,7 +69,7 @@ func (s *Store) DownloadWaits(log *journal.Log, id op.ID, links Links) (waits []
 // ServeWaits returns what holds back the answers to a peer's requests for an operation's content.
 func (s *Store) ServeWaits(log *journal.Log, id op.ID, peer step.Addr, links Links) []wait.Wait {
 	switch it := s.find(log, id); {
-	case it != nil && it.released && !(s.Beacon && it.inTrash && slices.Contains(s.beacons(log), peer)):
+	case it != nil && it.released && !s.sharesTrash(peer, it):
 		return wait.Wait{Reason: wait.ContentReleased, Since: it.releasedSince}.List()
 	case it != nil && it.download != nil:
 		return wait.Wait{Reason: wait.ContentIncomplete, Next: it.query()}.List()

@@ -98,6 +98,9 @@ func (s *spaceSync) requestParents(l *overlay.Link, ids []op.ID) {
 		}
 		s.g.catchUp(l, s.log, s.now, s.out)
 	}
+	const mostRepeats = 4
+	record := s.recordOf(l.Peer)
+	record.repeatsLeft = min(record.repeatsLeft+len(ids), mostRepeats)
 	s.g.overlay.Send(l, step.Reliable, &wire.Want{Space: s.log.ID, IDs: wire.IDsOf(ids...)}, s.out)
 }
 

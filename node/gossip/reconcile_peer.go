@@ -19,6 +19,8 @@ type peerRecord struct {
 
 	waitsSince time.Duration // for the session of another; 0 if it does not
 
+	repeatsLeft int // packs without news that its pulls may send, at most one for each parent that was requested from it by id
+
 	suspect      bool          // the last pull from it did not deliver what it had claimed
 	backoffUntil time.Duration // no pulls from it before this time
 }

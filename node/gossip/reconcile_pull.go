@@ -125,6 +125,9 @@ func (s *spaceSync) onProgress(p *partner, f *wire.Progress) {
 
 func (s *spaceSync) resume(p *partner) {
 	x := p.pull
+	if x.received == x.resumed {
+		p.repeatsLeft = max(p.repeatsLeft-1, 0)
+	}
 	x.resumed, x.hasRepeated = x.received, false
 	p.link.StreamedAt = s.now
 	s.g.overlay.NoteBacklog()
@@ -196,8 +199,14 @@ func (r *Reconciler) Supplied(l *overlay.Link, space op.SpaceID, fresh []*journa
 // Responded prolongs the turn for the late response to an earlier pull, even if that brings nothing new. It has taken the link's
 // time, and each further pull would add another. The pull that has the turn may then repeat those operations, or none would
 // get beyond them.
+//
+// A pack may also repeat a parent that was requested by id, since a supplier omits only what the same link has carried. If the pull
+// ended there, its supplier would be suspect, and the next would wait for seconds.
 func (r *Reconciler) Responded(l *overlay.Link, space op.SpaceID, ops [][]byte, now time.Duration) {
 	s, p := r.shared(l, space)
+	if s != nil && p.pull != nil && p.repeatsLeft > 0 {
+		p.pull.hasRepeated = true
+	}
 	if s == nil || s.turnHolder == nil || p.owed == 0 {
 		return
 	}
@@ -231,6 +240,9 @@ func (s *spaceSync) endPull(p *partner) {
 	}
 	if p.suspect = !s.satisfied(&x.claim) || x.received == 0 && (p.suspect || s.now >= x.deadline()); p.suspect {
 		p.sketch = nil
+	}
+	if !s.log.Waits() {
+		p.repeatsLeft = 0
 	}
 	if x.received == 0 {
 		if p.suspect {

@@ -205,6 +205,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 		return nil, err
 	}
 	b.addFloodedDownlinks(net)
+	b.addOverload(plan)
 	if err := b.publish(plan); err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ func (b *builder) quiescence(p *sim.Plan) time.Duration {
 
 // settlingTime returns the part of the quiescent period that the liveness checks need.
 func (b *builder) settlingTime(p *sim.Plan) time.Duration {
-	length := max(minLiveness, b.truth.Liveness())
+	length := max(minLiveness, b.truth.Liveness()) + max(b.findOverload(p).end-p.Calm, 0)
 	if slices.ContainsFunc(p.Scripts, isProbe) {
 		length += b.probeTime()
 	}

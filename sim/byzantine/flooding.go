@@ -54,6 +54,18 @@ func (s *Flooder) variant() ([]string, func() strategy) {
 	return []string{"huge operation", "long chain"}, func() strategy { return flooder{} }
 }
 
+// Writes returns how many valid operations the flood adds to each space after each boot, and between which times of that boot.
+func (s *Flooder) Writes() (ops int, first, last time.Duration) {
+	_, newStrategy := s.variant()
+	switch newStrategy().(type) {
+	case flooder:
+		return smallOpsPerFrame + hugeOpsPerFrame, floodGap, 2 * floodGap
+	case burstFlooder:
+		return burstChain + ascendingOps, burstGap, 2 * burstGap
+	}
+	return 0, 0, 0
+}
+
 func (s *Flooder) Lies() []string {
 	actions, _ := s.variant()
 	return actions
@@ -87,8 +99,11 @@ const (
 	hugeOpsPerFrame  = wire.MaxFrame / op.MaxBytes / 2
 )
 
+// floodGap is the time before each of the two rounds.
+const floodGap = 3 * time.Second
+
 func (flooder) after(l *wrapper, in step.Input, out *step.Effects) {
-	if !l.roundDue(in, 3*time.Second, 2, out) {
+	if !l.roundDue(in, floodGap, 2, out) {
 		return
 	}
 	for _, log := range l.node.Insides().Journal.Logs() {

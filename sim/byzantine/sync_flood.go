@@ -50,10 +50,11 @@ type burstFlooder struct{ honest }
 const (
 	burstChain   = 1100
 	ascendingOps = 40
+	burstGap     = 5 * time.Second // before each of the two rounds
 )
 
 func (burstFlooder) after(l *wrapper, in step.Input, out *step.Effects) {
-	if !l.roundDue(in, 5*time.Second, 2, out) {
+	if !l.roundDue(in, burstGap, 2, out) {
 		return
 	}
 	for _, log := range l.node.Insides().Journal.Logs() {

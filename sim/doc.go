@@ -16,6 +16,7 @@
 // transport "webrtc", tabs follow Chromium's dcSCTP and servers pion. A tab's timeout doubles up to tab_timeout: 3 s, or 4
 // s in plans that name none. Under "rfc4960" all hosts follow pion, but a window halves for each idle second. Time spent
 // waiting for the window counts towards the checkers' deadlines for delivery, but not for receipts or symmetric views.
+// Unreliable messages wait for the same window (datagram.go), except in plans that name no model for them.
 //
 // # Granularity
 //

@@ -216,7 +216,7 @@ func TestNetworkModels(t *testing.T) {
 	for text, wants := range map[string][]string{
 		table.String(): {"20 Mbit/s up and 50 Mbit/s down, congestion control of Chromium and pion", "unlimited rates, no congestion control"},
 		string(svg):    {">bytes of padding<", ">30 kB<", "with bandwidth=on: latencies"},
-		strings.Join(measureNames(t, table), "\n"): {"every=1s/events", "every=1s/network 20:50 Mbit webrtc/events"},
+		strings.Join(measureNames(t, table), "\n"): {"every=1s/events", "every=1s/network 20:50 Mbit shared-window webrtc/events"},
 	} {
 		for _, want := range wants {
 			if !strings.Contains(text, want) {

@@ -1,6 +1,7 @@
 package durability
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
@@ -23,6 +24,11 @@ func (d *Checker) evictionDefect(e *sim.Event, denial fullDiskDenial) *truth.Kno
 // reserveDefect returns the known defect by which an event's host has kept no reserve for its user's writes, or nil.
 func (d *Checker) reserveDefect(e *sim.Event) *truth.KnownGap {
 	return truth.GapIn(d.History.Truth.Host(e.Host), e.Life, truth.NoStorageBudget)
+}
+
+// durabilityDefect returns the known defect that explains why an operation never became durable, or nil.
+func (d *Checker) durabilityDefect(o *model.Operation) *truth.KnownGap {
+	return cmp.Or(d.rollbackDefect(o), d.recoveryDefect(o))
 }
 
 // recoveryDefect returns the known defect by which an operation's author, a beacon, has not recovered from the others, or nil.

@@ -1,7 +1,6 @@
 package durability
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -132,7 +131,7 @@ func (d *Checker) checkEventuallyDurable(end sim.End, stranded *model.Stranded) 
 		case skip != "":
 			property.Skip(skip)
 		default:
-			property.FailUnless(excuse, report.At(due, h).Ops(p.op.ID).Known(cmp.Or(d.rollbackDefect(p.op), d.recoveryDefect(p.op))),
+			property.FailUnless(excuse, report.At(due, h).Ops(p.op.ID).Known(d.durabilityDefect(p.op)),
 				"operation %s (%s), which host %d saved at %v, never became durable; the deadline was %v, after all faults",
 				p.op, p.op.Kind, h, p.saved, due)
 		}

@@ -42,15 +42,12 @@ func availabilityDefects() (rows []KnownGap) {
 			Instead:    "It keeps the write itself.",
 		})
 	}
-	for _, build := range []string{released.V04, released.V05, released.V06, released.V07} {
-		rows = append(rows, KnownGap{
-			Gap: NeedsNearBeacons, Build: build, FixedIn: "after " + released.V07,
-			What:       "as a beacon, never recovers from a lost disk if its round trip to one that it needs outlasts a round",
-			Properties: []string{"durability/eventual-durability"},
-			Instead:    "It stays out of quorums.",
-		})
-	}
 	return append(rows, KnownGap{
+		Gap: NeedsNearBeacons, Build: released.V07, FixedIn: "after " + released.V07,
+		What:       "as a beacon, never recovers from a lost disk if its round trip to one that it needs outlasts a round",
+		Properties: []string{"durability/eventual-durability"},
+		Instead:    "It stays out of quorums.",
+	}, KnownGap{
 		Gap: StallsOnAncestors, Build: released.V07, FixedIn: "after " + released.V07,
 		What:       "leaves the link idle for seconds while a beacon fetches a write's large ancestors from the writer",
 		Properties: []string{"availability/quorum-serves"},

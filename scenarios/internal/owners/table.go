@@ -107,6 +107,7 @@ func table() []row {
 
 		// The network.
 		{"node/overlay", "leaf*", "leaves departures", ""},
+		{"node/overlay", "bulk_link", "calls files", ""},
 		{"node/overlay", "fragmentation", "connections", "fragmenters"},
 		{"node/overlay", "incompatible_peers", "connections rollout releases", ""},
 		{"node/overlay", "", "connections catch-up releases graph", ""},

@@ -67,7 +67,7 @@ type Server struct {
 	nodeIsBeacon bool
 	ready        chan struct{} // closed once those three are set; a further server and a founded space have space from the start
 	roles        roleCache
-	changes      changeCounts
+	history      history
 
 	granting sync.Mutex
 	scanned  map[op.ID]bool  // operations searched for revocations

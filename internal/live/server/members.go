@@ -29,6 +29,8 @@ type Space interface {
 	Operations() int
 	// Changes returns with how many of them users other than the reader have changed the graph.
 	Changes(reader op.Key) int
+	// News returns the first of those that the reader has a key for, and that are not among some heads or their ancestors.
+	News(reader op.Key, heads []op.ID) setup.News
 	// Admission returns the admission of a node whose user has a role.
 	Admission(*setup.Member) *setup.Admission
 	// Decide grants a role or returns a *Refusal, if the server can decide on an application itself. Otherwise it does nothing.

@@ -33,6 +33,7 @@ func (fakeSpace) Loss(op.SpaceID) setup.Loss                       { return "" }
 func (fakeSpace) Holds(op.SpaceID) error                           { return nil }
 func (fakeSpace) Operations() int                                  { return 7 }
 func (fakeSpace) Changes(op.Key) int                               { return 3 }
+func (fakeSpace) News(op.Key, []op.ID) setup.News                  { return setup.News{} }
 func (fakeSpace) Admission(*setup.Member) *setup.Admission         { return &setup.Admission{Name: "admitted"} }
 func (fakeSpace) Decide(context.Context, *setup.Application) error { return nil }
 func (fakeSpace) Name() string                                     { return "" }
@@ -175,7 +176,7 @@ func FuzzMemberRoutes(f *testing.F) {
 	f.Fuzz(func(t *testing.T, body string) {
 		var proof setup.Member
 		json.Unmarshal([]byte(body), &proof)
-		for _, path := range []string{"/admission", "/applicants", "/refusal"} {
+		for _, path := range []string{"/admission", "/applicants", "/refusal", setup.NewsPath} {
 			w := ask(s, "POST", path, body, "Content-Type", "application/json")
 			if !json.Valid(w.Body.Bytes()) || w.Code == http.StatusOK && (proof.Check() != nil || (fakeSpace{}).Role(op.Key(proof.Identity)) == op.None) {
 				t.Errorf("%s: status %d with %s", path, w.Code, w.Body)

@@ -97,6 +97,8 @@ func New(c Config) *Server {
 		s.handleJSON("/applicants", maxJoinBytes, s.applicants)
 		s.handleJSON("/refusal", maxJoinBytes, s.refusal)
 		s.handleJSON(setup.ActivityPath, maxListBytes, s.activity)
+		s.handleJSON(setup.NewsPath, maxListBytes, s.news)
+		s.handleJSON(setup.MembershipsPath, maxJoinBytes, s.memberships)
 	}
 	if c.Found != nil {
 		s.handleJSON(setup.FoundPath, maxJoinBytes, s.found)

@@ -157,6 +157,7 @@ func (s *Server) activity(c *call) (any, error) {
 		default:
 			a.Name = h.Space.Name()
 			a.Counts = &setup.Counts{Operations: h.Space.Operations(), Changes: h.Space.Changes(op.Key(m.Identity))}
+			a.Applicants = h.applicantsFor(role)
 		}
 		reply.Spaces = append(reply.Spaces, a)
 	}

@@ -75,6 +75,8 @@ type ReturnRequest struct {
 type Counts struct {
 	Operations int `json:"operations"`
 	Changes    int `json:"changes"` // the operations with which other users have changed the graph
+
+	Applicants int `json:"applicants,omitempty"` // for an admin: the holders of invitations who wait to be admitted
 }
 
 // FoundedRequest is the body of a POST to FoundedPath.

@@ -256,12 +256,17 @@ func (k *Keyring) unseal(o *op.Operation, out *step.Effects) *op.Operation {
 		return nil
 	}
 	out.Cost += op.HashCost(len(o.Body))
-	aead := key.aead()
+	return key.open(o, &box)
+}
+
+// open returns an operation with its box decrypted, or nil.
+func (k *dataKey) open(o *op.Operation, box *op.Box) *op.Operation {
+	aead := k.aead()
 	body, err := aead.Open(nil, box.Nonce[:], box.Ciphertext, boxAAD(o.Space, o.Device))
 	if err != nil {
 		return nil
 	}
-	u, _ := o.UnsealedWith(body, openPayloads(aead, &box, o.Payloads)) // a malformed body is unreadable for all; replicas without the key cannot refuse it
+	u, _ := o.UnsealedWith(body, openPayloads(aead, box, o.Payloads)) // a malformed body is unreadable for all; replicas without the key cannot refuse it
 	if u != nil {
 		u.Scope = box.Scope
 	}

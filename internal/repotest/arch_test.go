@@ -68,7 +68,7 @@ func table() []row {
 		{"node/wire", "it is below every layer", []string{"node/step"}},
 		{"node/op", "it is below every layer", []string{"node/step", "node/internal/kinds"}},
 		{"node/launcher", "it wraps a node of any release, and knows only its handshake and the format of its disk", []string{"node/step", "node/wire", "=node/journal", "node/launcher"}},
-		{"node/browser", "it drives a node that internal/live configures and records", []string{"node/step", "node/op", "node/browser", "internal/live/setup", "internal/live/recording"}},
+		{"node/browser", "it drives a node that internal/live configures and records, and decrypts a closed space's news", []string{"node/step", "node/op", "node/rights/secrets", "node/browser", "internal/live/setup", "internal/live/recording"}},
 		{"node/internal/timing", "it is below every layer", nil},
 		{"node/internal/flow", "it is below every layer", []string{"node/step", "node/internal/timing", "node/internal/wait"}},
 		{"node/internal/wait", "it is below every layer", []string{"node/step"}},

@@ -46,7 +46,7 @@ export function useDraft(name: string, initial = ""): [text: string, setText: (t
 type Field = HTMLInputElement | HTMLTextAreaElement;
 
 /** A field that the user was changing when the page was left. `from` is its value before that. */
-interface Typed {
+export interface Typed {
   route: string;
   label: string;
   index: number;
@@ -63,7 +63,7 @@ const fieldsLabelled = (label: string) => [...document.querySelectorAll<Field>(f
 /** An earlier release stored addresses without their space. */
 const isShown = (address: string) => parseAddress(address).route === parseAddress(location.hash).route;
 
-const fieldsDraft = "fields";
+export const fieldsDraft = "fields";
 
 /**
  * Restores every other field after a reload, once it appears on the same screen with the value that it had before. So a text

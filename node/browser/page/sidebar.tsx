@@ -1,6 +1,6 @@
 import { useEffect } from "preact/hooks";
 import type { Status } from "../src/client.ts";
-import { useUnreadNotifications } from "./hub/unread.ts";
+import { countUnread, useUnreadNotifications } from "./hub/unread.ts";
 import { Icon, type IconName } from "./icons.tsx";
 import { PhoneMenu } from "./layout.tsx";
 import { useUnnamed } from "./members/naming.tsx";
@@ -25,14 +25,14 @@ const keyAtRisk = "This browser may delete your key. Save a recovery file.";
 export function Sidebar(props: { title: string; status: Status; sections: readonly Entry[]; current?: Entry }) {
   const { title, status, sections, current } = props;
   const { me, client, role, nameOf } = useSpace();
-  const messages = unreadBySection(useChannels());
+  const channels = useChannels();
   const notifications = useUnreadNotifications();
-  const unreadIn: Partial<Record<IconName, number>> = { ...messages, hub: notifications.all?.length };
-  const unread = messages.chat + messages.messenger + notifications.besideMessages;
+  const unreadIn: Partial<Record<IconName, number>> = { ...unreadBySection(channels), hub: notifications?.length };
+  const unread = countUnread(channels, notifications);
   useEffect(() => {
     document.title = `${unread > 0 ? `(${unread}) ` : ""}${current ? `${current.label} · ` : ""}${title}`;
   }, [unread, current, title]);
-  useNoting(unread, notifications.all);
+  useNoting(status);
   const atRisk = useKeyAtRisk(client);
   const unnamed = useUnnamed();
   const link = ({ name, label }: Entry) => (

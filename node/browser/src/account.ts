@@ -4,6 +4,7 @@ import { fromBase64, toBase64, toHex } from "./bytes.ts";
 import { deleteDrafts } from "./drafts.ts";
 import { isQuotaError } from "./idb.ts";
 import { Joiner } from "./join.ts";
+import { findNewerSpaces } from "./memberships.ts";
 import { NodeWorker } from "./node-worker.ts";
 import { Profile, type StoredSpace } from "./profile.ts";
 import type { Ending } from "./protocol.ts";
@@ -123,23 +124,29 @@ export class Account {
     return file;
   }
 
-  /** Enters the spaces of a recovery file. It returns the ids of those that it has entered, and why not the others. */
+  /**
+   * Enters the spaces of a recovery file, and the newer ones that their servers have for its keys. It returns the ids of those that it
+   * has entered, and why not the others.
+   */
   async restore(file: File, passphrase: string): Promise<{ restored: string[]; problems: string[] }> {
     const restored: string[] = [];
     const problems: string[] = [];
-    for (const space of await readRecovery(file, passphrase)) {
+    const attempt = async (space: RecoveredSpace, isInFile: boolean) => {
       try {
-        await this.restoreSpace(space);
+        await this.restoreSpace(space, isInFile);
         restored.push(space.space);
       } catch (error) {
         problems.push(`${space.name}: ${error instanceof Error ? error.message : String(error)}`);
       }
-    }
+    };
+    const saved = await readRecovery(file, passphrase);
+    for (const space of saved) await attempt(space, true);
+    for (const space of await findNewerSpaces(this, saved)) await attempt(space, false);
     if (restored.length > 0) void this.persist();
     return { restored, problems };
   }
 
-  private async restoreSpace({ space, identity, servers }: RecoveredSpace): Promise<void> {
+  private async restoreSpace({ space, identity, servers }: RecoveredSpace, recoverable: boolean): Promise<void> {
     const stored = await this.profile.space(space);
     const own = await this.profile.seeds(stored);
     if (stored && toBase64(own.identity) === identity) return;
@@ -147,7 +154,7 @@ export class Account {
     const seeds = { identity: fromBase64(identity), address: own.address };
     const entered = await this.joiner.enter(servers, await this.joiner.member(seeds, fromBase64(space)));
     const wrapped = await this.profile.wrapper.wrap(seeds.identity);
-    await this.profile.updateSpace(space, () => ({ ...entered, identity: wrapped, recoverable: true }));
+    await this.profile.updateSpace(space, () => ({ ...entered, identity: wrapped, recoverable }));
   }
 
   /** Reports whether the browser has promised not to evict the profile. */

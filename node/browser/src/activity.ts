@@ -4,19 +4,20 @@ import type { Account } from "./account.ts";
 import { fromBase64 } from "./bytes.ts";
 import { noteAnswer } from "./ending.ts";
 import { answerLoss, type Loss, type ReportedLoss } from "./loss.ts";
-import type { Notes } from "./notes.ts";
 import type { StoredSpace } from "./profile.ts";
 import { type Member, post } from "./protocol.ts";
 
 export interface Counts {
   operations: number;
-  /** The operations of other users, which leaves out checkpoints. */
-  changes: number;
+  /** For an admin: the holders of invitations who wait to be admitted. */
+  applicants: number;
 }
 
 /** A server's answer about a space, and when it came. It has no counts if the server does not admit the user there, or lacks the space. */
 export interface Activity {
   at: number;
+  /** The URL of the server. */
+  server: string;
   counts?: Counts;
   loss?: Loss;
   /** The space's, from its first server. */
@@ -59,24 +60,11 @@ async function askServer(url: string, members: Member[], spaces: StoredSpace[], 
   type Reply = { spaces?: (Partial<Counts> & { refused?: string; loss?: ReportedLoss; name?: string })[] };
   const reply = await post<Reply>(url, "/activity", { members }, AbortSignal.timeout(timeoutMs)).catch(() => undefined); // released servers lack the route
   for (const [i, { space }] of members.entries()) {
-    const { operations, changes = 0, refused, loss, name } = reply?.body.spaces?.[i] ?? {};
+    const { operations, applicants, refused, loss, name } = reply?.body.spaces?.[i] ?? {};
     const stored = spaces.find(({ admission }) => admission.space === space);
-    if (loss && stored) answers.set(space, { at: Date.now(), loss: await answerLoss(stored, loss) });
-    else if (typeof operations === "number" && typeof changes === "number") answers.set(space, { at: Date.now(), counts: { operations, changes }, name });
-    else if (refused) answers.set(space, { at: Date.now() });
+    const answer = { at: Date.now(), server: url };
+    if (loss && stored) answers.set(space, { ...answer, loss: await answerLoss(stored, loss) });
+    else if (typeof operations === "number") answers.set(space, { ...answer, counts: { operations, applicants: Number(applicants) || 0 }, name });
+    else if (refused) answers.set(space, answer);
   }
-}
-
-/**
- * Returns how many of the others' changes a closed space's node lacks, at most. Each difference alone can be too large: that of
- * operations by the checkpoints since, and that of changes by those that arrived after the open tab last asked.
- */
-export function newChanges({ operations = 0, seenChanges = 0 }: Notes, counts: Counts): number {
-  return Math.max(0, Math.min(counts.changes - seenChanges, counts.operations - operations));
-}
-
-/** Returns `seenChanges` for a node that has some number of operations after the server has counted. */
-export function seenChanges({ seenChanges = 0 }: Notes, operations: number, counts: Counts): number {
-  const behind = counts.operations - operations;
-  return behind <= 0 ? counts.changes : Math.max(seenChanges, counts.changes - behind);
 }

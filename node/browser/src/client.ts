@@ -97,6 +97,8 @@ export interface Client {
   watchStatus(show: (status: Status) => void): () => void;
   /** Reports whether all the user's writes and files are durable, once the disk says so too. */
   settle(): Promise<boolean>;
+  /** Returns, in base64, the ids of the running node's operations that are no parent of another, unless its release cannot say. */
+  heads(): Promise<string[] | undefined>;
   /** Makes the tab that owns the store give it up. */
   takeOver(): void;
   /** Applies from the next boot. A leaf polls for news, and relays nothing. */

@@ -108,8 +108,8 @@ export class Disk {
   }
 
   /** Reads the page that the process will most likely ask for next, while it works on this one. */
-  private readAhead(prefix: Bytes, { records }: Loaded, limit: Page): void {
-    const start = concat([records[records.length - 1].key, new Uint8Array(1)]);
+  private readAhead(prefix: Bytes, loaded: Loaded, limit: Page): void {
+    const start = keyAfter(loaded);
     this.ahead = { request: describe(prefix, start, limit), page: this.read(prefix, start, limit) };
     this.ahead.page.catch(() => {}); // a failure counts only if the page is asked for
   }
@@ -194,6 +194,27 @@ export async function readSettled(name: string): Promise<Settled | undefined> {
     database.close();
   }
 }
+
+/** Returns the bytes of a disk's keys and values. It reads them all. */
+export async function measureDisk(name: string): Promise<number> {
+  const database = await openDatabase(name, [records, meta]);
+  const pager = new Pager();
+  try {
+    let bytes = 0;
+    for (let start = new Uint8Array(); ; ) {
+      const page = await pager.page(database.transaction(records).objectStore(records), new Uint8Array(), start, { records: 0, bytes: measuredPageBytes });
+      for (const { key, value } of page.records) bytes += key.length + value.length;
+      if (!page.more) return bytes;
+      start = keyAfter(page);
+    }
+  } finally {
+    database.close();
+  }
+}
+
+const measuredPageBytes = 4 << 20;
+
+const keyAfter = ({ records }: Loaded): Bytes => concat([records[records.length - 1].key, new Uint8Array(1)]);
 
 /** Returns the records under some prefixes, before a boot. */
 export async function readPrefixes(name: string, prefixes: string[]): Promise<DiskRecord[]> {

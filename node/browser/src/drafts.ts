@@ -24,6 +24,9 @@ const keysOf = (space: string) => Object.keys(localStorage).filter((key) => key.
 
 /** A stored value is the time of its last change, a space, and the text. */
 const timeOf = (stored: string | null) => Number.parseInt(stored ?? "");
+const textOf = (stored: string | null) => stored?.slice(stored.indexOf(" ") + 1);
+
+const filesIn = (database: IDBDatabase) => resultOf(database.transaction(filesStore).objectStore(filesStore).getAll() as IDBRequest<UnsentFile[]>);
 
 const isKept = (key: string) => Date.now() - timeOf(localStorage.getItem(key)) < keepMs;
 
@@ -42,8 +45,7 @@ export class Drafts {
   }
 
   text(name: string): string | undefined {
-    const stored = localStorage.getItem(textPrefix(this.space) + name);
-    return this.texts.has(name) ? this.texts.get(name) : stored?.slice(stored.indexOf(" ") + 1);
+    return this.texts.has(name) ? this.texts.get(name) : textOf(localStorage.getItem(textPrefix(this.space) + name));
   }
 
   /** Without a text, it deletes the draft. It reports whether the change will survive a reload. */
@@ -62,7 +64,7 @@ export class Drafts {
 
   /** Oldest first, since ids begin with a time. */
   async files(): Promise<UnsentFile[]> {
-    return resultOf((await this.database).transaction(filesStore).objectStore(filesStore).getAll() as IDBRequest<UnsentFile[]>);
+    return filesIn(await this.database);
   }
 
   async changeFiles(put: UnsentFile[], removed: UnsentFile[]): Promise<void> {
@@ -78,12 +80,23 @@ export class Drafts {
   }
 }
 
-/** Reports whether a closed space has a text or a file that the user has not sent. */
-export async function hasDrafts(space: string): Promise<boolean> {
-  if (keysOf(space).some((key) => isKept(key) && !key.startsWith(textPrefix(space) + openedPrefix))) return true;
+/** A text that the user has not sent, or the name of such a file. */
+export interface StoredDraft {
+  name: string;
+  text: string;
+  isFile: boolean;
+}
+
+/** Returns the drafts of a closed space. */
+export async function readDrafts(space: string): Promise<StoredDraft[]> {
+  const texts = keysOf(space)
+    .filter(isKept)
+    .map((key) => ({ name: key.slice(textPrefix(space).length), text: textOf(localStorage.getItem(key)) ?? "", isFile: false }))
+    .filter(({ name }) => !name.startsWith(openedPrefix));
   const database = await openDatabase(databaseOf(space), [filesStore]);
   try {
-    return (await resultOf(database.transaction(filesStore).objectStore(filesStore).count())) > 0;
+    const files = await filesIn(database);
+    return [...texts, ...files.map(({ id, file }) => ({ name: id, text: file.name, isFile: true }))];
   } finally {
     database.close();
   }

@@ -34,6 +34,8 @@ export class NodeWorker {
   readonly checkApplication: Calls["checkApplication"] = (...args) => this.call("checkApplication", ...args);
   readonly genesis: Calls["genesis"] = (...args) => this.call("genesis", ...args);
   readonly asFounder: Calls["asFounder"] = (...args) => this.call("asFounder", ...args);
+  readonly hasNews: Calls["hasNews"] = (...args) => this.call("hasNews", ...args);
+  readonly heads: Calls["heads"] = () => this.call("heads");
   readonly choose: Calls["choose"] = (...args) => this.call("choose", ...args);
 
   /**

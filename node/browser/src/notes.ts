@@ -24,10 +24,16 @@ export interface Notes {
   at?: number;
   /** How many operations its node had. */
   operations?: number;
-  /** The server's count of the others' changes, as far as the node had them. */
-  seenChanges?: number;
+  /** In base64. `unread` and `items` cover these operations and their ancestors, and any other may be news. */
+  heads?: string[];
+  /** The size of its disk. */
+  bytes?: number;
   /** Whether some write or file was not durable. */
   unsent?: boolean;
+  /** Whether a server that has `heads` has all that was unsent. */
+  headsCoverUnsent?: boolean;
+  /** Whether the last answer of its servers was that the user has no role there. */
+  refused?: boolean;
   unread?: number;
   items?: NotedItem[];
   /** The last used first. */

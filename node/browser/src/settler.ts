@@ -6,8 +6,11 @@ import { sleep } from "./protocol.ts";
 
 const pollMs = 2_000;
 
-/** Reports whether a reply to view_storage counts writes or files that are not durable. */
-export const hasUnsent = ({ undurable, content }: Fields): boolean => undurable !== 0 || Boolean((content as Fields | undefined)?.undurable);
+/** Reports whether a reply to view_storage counts files that are not durable. */
+export const hasUnsentFiles = ({ content }: Fields): boolean => Boolean((content as Fields | undefined)?.undurable);
+
+/** Reports whether it counts such writes or files. */
+export const hasUnsent = (storage: Fields): boolean => storage.undurable !== 0 || hasUnsentFiles(storage);
 
 /** Lasts for one boot. */
 export class Settler {

@@ -3,7 +3,7 @@
 import { type Account, storeOf } from "./account.ts";
 import { Admitter } from "./admitter.ts";
 import { type Boot, boot } from "./boot.ts";
-import { fromBase64 } from "./bytes.ts";
+import { fromBase64, toBase64 } from "./bytes.ts";
 import { type Accepted, type Client, Denial, type Fields, type Status } from "./client.ts";
 import { Drafts } from "./drafts.ts";
 import { FinalityWatch } from "./finality.ts";
@@ -107,6 +107,10 @@ export class Tab implements Client {
 
   async settle(): Promise<boolean> {
     return (await this.settler?.settle()) ?? false;
+  }
+
+  async heads(): Promise<string[] | undefined> {
+    return (await this.account.worker.heads())?.map(toBase64);
   }
 
   takeOver(): void {

@@ -49,6 +49,7 @@ func main() {
 		"checkApplication": export(func(args []js.Value) (any, error) {
 			return bridge.CheckApplication(goBytes(args[0]), goBytes(args[1])), nil
 		}),
+		"hasNews": export(func(args []js.Value) (any, error) { return bridge.HasNews(goBytes(args[0]), goBytes(args[1])) }),
 		"open": export(func(args []js.Value) (_ any, err error) {
 			verifier := signatures.New(webCrypto(args[4]), goBytes(args[3]))
 			boot, err = bridge.Open(args[0].String(), args[1].String(), args[2].Bool(), verifier)
@@ -62,6 +63,7 @@ func main() {
 			return nil
 		}),
 		"proof": ofBoot(func(args []js.Value) any { return jsBytes(boot.Proof(goBytes(args[0]))) }),
+		"heads": ofBoot(func([]js.Value) any { return jsBytes(boot.Heads()) }),
 		"close": ofBoot(func([]js.Value) any {
 			boot = nil
 			return nil

@@ -191,7 +191,7 @@ async function news(ann, cy) {
   await card.getByText('Nothing new, checked just now').waitFor();
   assert.equal(await brand(ann).getAttribute('title'), 'Switch spaces');
   await cy.say('@Ann Lee the frost is over');
-  await card.getByText(/^\d+ new changes?, checked just now$/).waitFor();
+  await card.getByText('Something new, checked just now').waitFor();
   assert.match(await brand(ann).getAttribute('title'), /News in 1 other space/);
 
   await card.getByRole('link', {name: garden}).click();
@@ -205,10 +205,10 @@ async function news(ann, cy) {
   await card.getByRole('link', {name: 'Cy Young wrote in #seeds'}).waitFor();
 
   ids.late = await makeDocument(cy, 'Harvest', node('paragraph', 'Pick in August'));
-  await card.getByText('1 new change, checked just now').waitFor();
+  await card.getByText('Something new, checked just now').waitFor();
   await assertAccessible(ann, 'spaces-hub');
   await brand(ann).click();
-  await ann.role('list', 'Your spaces').getByText('1 new change').waitFor();
+  await ann.role('list', 'Your spaces').getByText('Something new').waitFor();
   await ann.page.getByText('Create a space').click();
   await assertAccessible(ann, 'spaces-switcher');
   await ann.press('Close');
@@ -220,7 +220,7 @@ async function news(ann, cy) {
     globalThis.realNow = now;
     Date.now = () => now() + 2 * 3_600_000;
   });
-  await card.getByText('1 new change, checked 2 hours ago').waitFor();
+  await card.getByText('Something new, checked 2 hours ago').waitFor();
   await card.getByText('1 unread when last open, 2 hours ago').waitFor();
   await ann.page.evaluate(() => { Date.now = globalThis.realNow; });
   await ann.page.unroute('**/activity');
@@ -231,6 +231,14 @@ async function assertKept(ann, why) {
   await ann.press(`Drop the copy of ${garden}`);
   await ann.page.getByRole('alert').filter({hasText: `This browser keeps ${garden}: ${why}`}).waitFor();
   assert.ok(await hasDisk(ann, ids.garden), `the disk stays although ${why}`);
+}
+
+async function assertAsksAbout(ann, draft) {
+  await ann.go('Settings');
+  await ann.press(`Drop the copy of ${garden}`);
+  await ann.role('list', 'Drafts').getByText(draft).waitFor();
+  await ann.press('Keep the copy');
+  assert.ok(await hasDisk(ann, ids.garden), 'the disk stays with its drafts');
 }
 
 async function openSeeds(ann) {
@@ -268,13 +276,13 @@ async function refusals(ann, cy) {
 
   await ann.role('textbox', 'Message').fill('Half a thought');
   await closeSettled(ann);
-  await assertKept(ann, 'it has drafts');
+  await assertAsksAbout(ann, 'Half a thought');
   await openSeeds(ann);
   await ann.role('textbox', 'Message').fill('');
   await attach(ann, ['unsent.bin', randomBytes(10)]);
   await ann.role('button', 'Do not send unsent.bin').waitFor();
   await closeSettled(ann);
-  await assertKept(ann, 'it has drafts');
+  await assertAsksAbout(ann, 'unsent.bin');
   await openSeeds(ann);
   await ann.press('Do not send unsent.bin');
   await closeSettled(ann);
@@ -344,7 +352,6 @@ async function personalSpace(ann) {
   await ann.page.getByText('Create a space').click();
   await found(ann, 'Diary', 'Personal');
   await isIn(ann, 'Diary');
-  ids.diary = await spaceOf(ann);
   await ann.go('Members');
   await ann.page.getByText('This is a personal space').waitFor();
   assert.equal(await ann.role('button', 'Make a link').count(), 0);
@@ -355,19 +362,8 @@ async function personalSpace(ann) {
   await ann.press('Close');
 }
 
-/** The garden has been closed for longer, but has a draft. So the diary goes. */
-async function pressure(ann) {
-  await ann.page.evaluate(space => {
-    localStorage.setItem(`lgos-draft ${Uint8Array.fromHex(space).toBase64()} message 00`, `${Date.now()} Keep me`);
-    navigator.storage.estimate = async () => ({quota: 100e6, usage: 45e6});
-  }, ids.garden);
-  await ann.role('status', 'Notice').filter({hasText: 'has dropped its copy of Diary'}).waitFor();
-  assert.deepEqual(await Promise.all([ids.team, ids.garden, ids.diary].map(space => hasDisk(ann, space))), [true, true, false]);
-}
-
 /** The server has no room for Ann's file beside Cy's, so her message is durable and her file is not. */
 async function unsentFile(ann, cy) {
-  await ann.page.evaluate(() => localStorage.clear());
   await attach(cy, ['first.bin', randomBytes(600_000)]);
   await cy.say('Mine');
   await openSeeds(ann);
@@ -395,6 +391,5 @@ await test(async () => {
   await refusals(ann, cy);
   await dropping(ann, cy);
   await personalSpace(ann);
-  await pressure(ann);
   await unsentFile(ann, cy);
 });

@@ -10,6 +10,8 @@ interface Safety {
   persisted: boolean;
   recoverable: boolean;
   isDevice: boolean;
+  /** The spaces that a new file would have. */
+  withOwnKey: SpaceSummary[];
   /** The spaces in which this browser is a linked device. */
   leftOut: SpaceSummary[];
 }
@@ -21,7 +23,8 @@ const safety = new Shared<Safety | undefined>(undefined);
 async function checkSafety({ account, spaceID }: Client): Promise<void> {
   const [persisted, spaces] = await Promise.all([account.persisted(), account.spaces()]);
   const { recoverable = false, isDevice = false } = spaces.find(({ id }) => id === spaceID) ?? {};
-  safety.update(() => ({ persisted, recoverable, isDevice, leftOut: spaces.filter((space) => space.isDevice) }));
+  const withOwnKey = spaces.filter((space) => !space.isDevice);
+  safety.update(() => ({ persisted, recoverable, isDevice, withOwnKey, leftOut: spaces.filter((space) => space.isDevice) }));
 }
 
 function useSafety(client: Client): Safety | undefined {
@@ -107,10 +110,26 @@ export function Recovery({ client }: { client: Client }) {
         </p>
       )}
       <SaveRecovery client={client} />
+      <Coverage {...known} />
+    </>
+  );
+}
+
+/** A file has the spaces of the moment at which it was saved. */
+function Coverage({ withOwnKey, leftOut }: Safety) {
+  const saved = withOwnKey.filter(({ recoverable }) => recoverable);
+  const unsaved = withOwnKey.filter(({ recoverable }) => !recoverable);
+  return (
+    <>
+      {saved.length > 0 && unsaved.length > 0 && (
+        <p class="notice" role="note">
+          No recovery file has {namesOf(unsaved)} yet. Save a new one.
+        </p>
+      )}
       <p class="muted">
-        {known.recoverable ? "A recovery file has this space." : "No recovery file has this space yet."} With the file and its passphrase, any
-        browser becomes you in all your spaces
-        {known.leftOut.length > 0 && ` except ${namesOf(known.leftOut)}, where this is a linked device`}.
+        {saved.length > 0 ? `You have saved a recovery file for ${namesOf(saved)}.` : "You have saved no recovery file in this browser yet."} With a new
+        file and its passphrase, any browser becomes you in {namesOf(withOwnKey)}
+        {leftOut.length > 0 && `, but not in ${namesOf(leftOut)}, where this is a linked device`}.
       </p>
     </>
   );

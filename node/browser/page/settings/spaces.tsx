@@ -1,12 +1,14 @@
 // The spaces of the profile. A tab shows one of them at a time.
 import { useState } from "preact/hooks";
 import type { Client } from "../../src/client.ts";
-import { drop } from "../../src/dropping.ts";
+import type { StoredDraft } from "../../src/drafts.ts";
+import { drop, HasDrafts } from "../../src/dropping.ts";
 import { isLink } from "../../src/link.ts";
 import { type KnownSpace, loadSpaces, useFreshSpaces } from "../spaces/known.ts";
 import { addressOf, News } from "../spaces/news.tsx";
 import { explain } from "../state.ts";
 import { IconButton, submitTo } from "../widgets.tsx";
+import { DiscardingDialog } from "./discarding.tsx";
 import { type Removal, RemovalDialog } from "./removal.tsx";
 
 /** Returns the fragment with which this page follows a link, which may lead to another host of the page. */
@@ -23,18 +25,21 @@ export function Spaces({ client }: { client: Client }) {
   const [removal, setRemoval] = useState<Removal>();
   const spaces = useFreshSpaces(client);
   const [dropping, setDropping] = useState(false);
+  const [question, setQuestion] = useState<{ space: KnownSpace; drafts: StoredDraft[] }>();
   const [link, setLink] = useState("");
   const [failure, setFailure] = useState<string>();
   const fail = (error: unknown) => setFailure(explain(error));
   const list = () => loadSpaces(client).catch(fail);
-  const dropCopy = async ({ id, name }: KnownSpace) => {
+  const dropCopy = async (space: KnownSpace, discarded?: StoredDraft[]) => {
+    setQuestion(undefined);
     setFailure(undefined);
     setDropping(true);
     try {
-      const stored = await account.profile.space(id);
-      if (stored) await drop(account, stored);
+      const stored = await account.profile.space(space.id);
+      if (stored) await drop(account, stored, discarded);
     } catch (error) {
-      setFailure(`This browser keeps ${name}: ${explain(error)}.`);
+      if (error instanceof HasDrafts) setQuestion({ space, drafts: error.drafts });
+      else setFailure(`This browser keeps ${space.name}: ${explain(error)}.`);
     }
     await list();
     setDropping(false);
@@ -81,6 +86,14 @@ export function Spaces({ client }: { client: Client }) {
         <p class="error" role="alert">
           {failure}
         </p>
+      )}
+      {question && (
+        <DiscardingDialog
+          spaceName={question.space.name}
+          drafts={question.drafts}
+          onDiscard={() => void dropCopy(question.space, question.drafts)}
+          onClose={() => setQuestion(undefined)}
+        />
       )}
       {removal && <RemovalDialog client={client} {...removal} onClose={closeRemoval} />}
       <form class="field" onSubmit={submitTo(join)}>

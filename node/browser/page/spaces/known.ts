@@ -1,9 +1,11 @@
 // What this tab knows of the profile's spaces without opening them: their notes, and what their servers last said.
-import { type SpaceSummary, summariesOf } from "../../src/account.ts";
-import { type Activity, askActivity, newChanges, seenChanges } from "../../src/activity.ts";
+import { type Account, type SpaceSummary, summariesOf } from "../../src/account.ts";
+import { type Activity, askActivity } from "../../src/activity.ts";
 import type { Client } from "../../src/client.ts";
 import { withDisks } from "../../src/dropping.ts";
+import { checkNews, countsFrom, type NewsCheck, type Verdict } from "../../src/news.ts";
 import { type Notes, readNotes, updateNotes } from "../../src/notes.ts";
+import type { StoredSpace } from "../../src/profile.ts";
 import { usePolling } from "../polling.ts";
 import { Shared } from "../state.ts";
 
@@ -12,12 +14,14 @@ export interface KnownSpace extends SpaceSummary {
   /** Whether this browser has its disk. */
   stored: boolean;
   activity?: Activity;
+  /** What the server had after the noted heads at the time of `activity`, if the tab could find that out. */
+  news?: Verdict;
 }
 
 /** In the profile's order, with the open space. It is empty until they are loaded. */
 export const knownSpaces = new Shared<KnownSpace[]>([]);
 
-const activities = new Map<string, Activity>();
+const answers = new Map<string, { activity: Activity; check?: NewsCheck }>();
 let askedAt = -Infinity; // by the monotonic clock
 
 /** How old the servers' answers may get while a screen shows them. */
@@ -26,9 +30,10 @@ const shownAgeMs = 10_000;
 /** How much less often a tab asks if it is set for a slow connection. */
 const slowFactor = 5;
 
-export const changesIn = ({ notes, activity }: KnownSpace): number => (activity?.counts && notes.at ? newChanges(notes, activity.counts) : 0);
-
-export const hasNews = (space: KnownSpace): boolean => changesIn(space) > 0 || Boolean(space.notes.unread);
+function answerOn({ admission }: StoredSpace, { heads }: Notes): Pick<KnownSpace, "activity" | "news"> {
+  const { activity, check } = answers.get(admission.space) ?? {};
+  return { activity, news: check && countsFrom(check, heads) ? check.verdict : undefined }; // another tab may have opened it since
+}
 
 export async function loadSpaces({ account: { profile } }: Client): Promise<void> {
   const spaces = await profile.spaces();
@@ -36,27 +41,26 @@ export async function loadSpaces({ account: { profile } }: Client): Promise<void
   const notes = await Promise.all(spaces.map((space) => readNotes(profile, space)));
   const summaries = summariesOf(spaces);
   knownSpaces.update(() =>
-    spaces.map((space, i) => ({ ...summaries[i], notes: notes[i], stored: stored.includes(space), activity: activities.get(space.admission.space) })),
+    spaces.map((space, i) => ({ ...summaries[i], notes: notes[i], stored: stored.includes(space), ...answerOn(space, notes[i]) })),
   );
 }
 
-/** A request waits until the node runs, which it may never do while another tab has the store. */
-function isRunning(client: Client): boolean {
-  let running = false;
-  client.watchStatus(({ phase }) => (running = phase === "running"))();
-  return running;
+async function takeAnswer(account: Account, stored: StoredSpace, activity: Activity | undefined): Promise<void> {
+  if (!activity) return;
+  const { space } = stored.admission;
+  const { heads, refused = false } = await readNotes(account.profile, stored);
+  const check = heads && activity.counts && (await checkNews(account, stored, heads, activity, answers.get(space)?.check));
+  answers.set(space, { activity, check });
+  const isRefusal = !activity.counts && !activity.loss;
+  if (isRefusal !== refused) await updateNotes(account.profile, space, () => ({ refused: isRefusal }));
 }
 
-/** Asks about the open space too, since its next news count from what it has now. */
-export async function askServers(client: Client): Promise<void> {
-  const { account, spaceID } = client;
+async function askServers({ account, spaceID }: Client): Promise<void> {
   askedAt = performance.now();
-  const answers = await askActivity(account, await account.profile.spaces());
-  for (const [space, activity] of answers) activities.set(space, activity);
-  const counts = answers.get(spaceID)?.counts;
-  if (!counts || !isRunning(client)) return;
-  const { operations } = await client.read("view_storage");
-  await updateNotes(account.profile, spaceID, (notes) => ({ seenChanges: seenChanges(notes, Number(operations), counts) }));
+  const spaces = await account.profile.spaces();
+  const activities = await askActivity(account, spaces); // which also notes a new name of the open one
+  const closed = spaces.filter(({ admission }) => admission.space !== spaceID);
+  await Promise.allSettled(closed.map((stored) => takeAnswer(account, stored, activities.get(stored.admission.space))));
 }
 
 /** Loads the spaces, and asks their servers if the answers are older than some age. A hidden tab does not ask, nor one with a single space. */

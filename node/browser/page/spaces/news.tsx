@@ -2,22 +2,29 @@
 import { formatAddress } from "../../src/address.ts";
 import { Icon } from "../icons.tsx";
 import { Ago } from "../times.tsx";
-import { count } from "../widgets.tsx";
-import { changesIn, type KnownSpace } from "./known.ts";
+import type { KnownSpace } from "./known.ts";
+import { canBeOpened, isWaiting, waitsOf } from "./marks.ts";
 import "./spaces.css";
 
 export const addressOf = ({ id }: KnownSpace, route = ""): string => formatAddress({ space: id, route });
 
-function Changes({ space }: { space: KnownSpace }) {
-  const { activity, notes } = space;
+/** Returns what the server's last answer says, unless waitsOf says it. "Nothing new" would belie a space that waits. */
+function answerOf(space: KnownSpace) {
+  const { activity, news, stored } = space;
+  if (activity?.loss === "lost") return stored ? undefined : "Its server has lost it";
+  if (activity?.loss) return "Its server no longer has it";
+  if (!activity?.counts) return "Its server no longer admits you";
+  if (news === "some") return <strong class="accent">Something new</strong>;
+  return news === "none" && !isWaiting(space) ? "Nothing new" : undefined;
+}
+
+function Answer({ space }: { space: KnownSpace }) {
+  const { activity, notes, ending, stored } = space;
+  if (ending === "deleted") return <small>Its founder has deleted it{stored && ". This browser still has a copy"}</small>;
+  if (!activity && (notes.refused || ending)) return <small>Its server did not admit you when last asked</small>;
   if (!activity) return notes.at ? <small>No word from its server</small> : null;
-  if (activity.counts && !notes.at) return null;
-  const changes = changesIn(space);
-  let words = <>Nothing new</>;
-  if (activity.loss === "gone") words = <>Its server no longer has it</>;
-  else if (activity.loss) words = <strong class="accent">Its server has lost it{space.stored && ": open it to send your copy"}</strong>;
-  else if (!activity.counts) words = <>Its server no longer admits you</>;
-  else if (changes > 0) words = <strong class="accent">{count(changes, "new change")}</strong>;
+  const words = answerOf(space);
+  if (!words) return null;
   return (
     <small>
       {words}, checked <Ago time={activity.at} />
@@ -25,27 +32,32 @@ function Changes({ space }: { space: KnownSpace }) {
   );
 }
 
-export function News({ space }: { space: KnownSpace }) {
-  const { at, unread, unsent } = space.notes;
-  if (space.ending === "deleted") {
-    return (
-      <span class="space-news">
-        <small>Its founder has deleted it{space.stored && ". This browser still has a copy"}</small>
-      </span>
-    );
-  }
+function Unread({ space: { notes, activity, news } }: { space: KnownSpace }) {
+  const { at, unread } = notes;
+  const mayHaveNews = unread === undefined || (activity?.counts !== undefined && news === undefined);
   return (
-    <span class="space-news">
-      <Changes space={space} />
-      {at ? (
+    <>
+      {at !== undefined && unread !== undefined && (
         <small>
           {unread ? <strong>{unread} unread</strong> : "Nothing unread"} when last open, <Ago time={at} />
         </small>
-      ) : (
-        <small>Open it to see what is new</small>
       )}
-      {unsent && space.stored && <small class="unsent">Open it to send your last changes</small>}
-      {at && !space.stored && <small>Dropped from this browser until you open it</small>}
+      {mayHaveNews && <small>Open it to see what is new</small>}
+    </>
+  );
+}
+
+export function News({ space }: { space: KnownSpace }) {
+  return (
+    <span class="space-news">
+      {waitsOf(space).map((wait) => (
+        <small key={wait} class="waiting">
+          {wait}
+        </small>
+      ))}
+      <Answer space={space} />
+      {canBeOpened(space) && <Unread space={space} />}
+      {canBeOpened(space) && space.notes.at !== undefined && !space.stored && <small>Dropped from this browser until you open it</small>}
     </span>
   );
 }
@@ -65,7 +77,7 @@ export function OtherSpacesNews({ others }: { others: KnownSpace[] }) {
               <a href={addressOf(space, "hub")}>{space.name}</a>
             </h3>
             <News space={space} />
-            {Boolean(space.notes.items?.length) && (
+            {canBeOpened(space) && Boolean(space.notes.items?.length) && (
               <ul>
                 {space.notes.items?.map(({ text, element }, i) => (
                   <li key={i}>

@@ -5,7 +5,8 @@ import { usePolling } from "../polling.ts";
 import { routeTo, useSpace } from "../state.ts";
 import { count, IconButton } from "../widgets.tsx";
 import { Founding } from "./founding.tsx";
-import { hasNews, knownSpaces, refreshSpaces, useFreshSpaces } from "./known.ts";
+import { knownSpaces, refreshSpaces, useFreshSpaces } from "./known.ts";
+import { hasNews, isWaiting } from "./marks.ts";
 import { addressOf, News } from "./news.tsx";
 
 const pollMs = 10_000;
@@ -17,15 +18,18 @@ export function Switcher({ title }: { title: string }) {
   const { client } = useSpace();
   const [open, setOpen] = useState(false);
   usePolling(pollMs, () => () => refreshSpaces(client, badgeAgeMs), [client]);
-  const withNews = knownSpaces.use().filter((space) => space.id !== client.spaceID && hasNews(space)).length;
-  const description = withNews > 0 ? `Switch spaces. News in ${count(withNews, "other space")}` : "Switch spaces";
+  const others = knownSpaces.use().filter(({ id }) => id !== client.spaceID);
+  const waiting = others.filter(isWaiting).length;
+  const withNews = others.filter(hasNews).length;
+  const marks = [waiting > 0 && `You are needed in ${count(waiting, "other space")}`, withNews > 0 && `News in ${count(withNews, "other space")}`];
+  const description = ["Switch spaces", ...marks].filter(Boolean).join(". ");
   return (
     <>
       <div class="brand">
         <button aria-haspopup="dialog" title={description} onClick={() => setOpen(true)}>
           <Icon name="logo" />
           <span class="label">{title}</span>
-          {withNews > 0 && <span class="news-dot" />}
+          {waiting + withNews > 0 && <span class={waiting > 0 ? "news-dot waiting" : "news-dot"} />}
           <Icon name="down" />
         </button>
       </div>

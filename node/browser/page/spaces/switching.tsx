@@ -10,13 +10,12 @@ import { dropWarnings, wouldLeavingLose } from "../drafts.ts";
 import { useLoaded } from "../read.ts";
 import { Screen } from "../screens.tsx";
 import { Restore } from "../settings/recovery.tsx";
-import { askServers } from "./known.ts";
 import { noteOpenSpace } from "./noting.ts";
 import { returnTo } from "./way-back.tsx";
 
 /** How long a switch waits for what the user has just written, and then for the notes. */
 const sendingMs = 3_000;
-const notingMs = 1_000;
+const notingMs = 3_000;
 
 const pollMs = 100;
 
@@ -32,7 +31,7 @@ async function close(client: Client, { phase, quorum }: Status): Promise<void> {
     }
   };
   await Promise.race([send().catch(() => {}), sleep(sendingMs)]);
-  await Promise.race([Promise.allSettled([noteOpenSpace(client, true), askServers(client)]), sleep(notingMs)]);
+  await Promise.race([noteOpenSpace(client, true).catch(() => {}), sleep(notingMs)]);
 }
 
 /** Returns what a fragment opens and the tab's own space, by their names. There is no destination if the profile lacks its space. */

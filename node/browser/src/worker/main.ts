@@ -19,6 +19,7 @@ const calls: Calls = {
   checkApplication: async (...args) => (await bundled).checkApplication(...args),
   genesis: async (...args) => (await bundled).genesis(...args),
   asFounder: async (...args) => (await bundled).asFounder(...args),
+  hasNews: async (...args) => (await bundled).hasNews(...args),
   async choose(update, records) {
     const artefact = (await bundled).choose(update, records);
     const hash = artefact && toHex(new Uint8Array(await crypto.subtle.digest("SHA-256", artefact)));
@@ -31,6 +32,7 @@ const calls: Calls = {
   },
   step: async (...args) => (await running).step(...args),
   proof: async (nonce) => (await running).proof(nonce),
+  heads: async () => (await running).heads(),
   close: async () => (await running).close(),
 };
 

@@ -13,6 +13,8 @@ export interface Calls {
   checkApplication: (application: Application, space: Bytes) => Promise<boolean>;
   genesis: (ownerSeed: Bytes, offer: object) => Promise<Bytes>;
   asFounder: (identitySeed: Bytes, request: FounderRequest) => Promise<object>;
+  /** Reports whether some setup.Change is news to a user; see ../../internal/bridge/news.go. */
+  hasNews: (identitySeed: Bytes, changes: object[]) => Promise<boolean>;
   /** Has the launcher choose the release that `open` starts. It returns its hash, or nothing for the bundled one. */
   choose: (update: Update, records: DiskRecord[]) => Promise<string | undefined>;
   /** Creates a node from a setup.Setup in JSON, in place of the previous one. */
@@ -21,6 +23,8 @@ export interface Calls {
   step: (input: Input, accepted: number) => Promise<Stepped>;
   /** Answers the nonce of a signaling service. */
   proof: (nonce: Bytes) => Promise<Bytes>;
+  /** Returns the ids of the node's operations that are no parent of another, or nothing if its release cannot say. */
+  heads: () => Promise<Bytes[] | undefined>;
   /** Frees the node. */
   close: () => Promise<void>;
 }

@@ -27,10 +27,13 @@ interface Exports {
   checkApplication(application: Bytes, space: Bytes): boolean;
   genesis(ownerSeed: Bytes, offer: Bytes): Bytes | Error;
   asFounder(identitySeed: Bytes, request: Bytes): Bytes | Error;
+  hasNews(identitySeed: Bytes, changes: Bytes): boolean | Error;
   choose(update: Bytes, records: Uint8Array): Bytes | Error;
   open(setup: string, commit: string, record: boolean, verified: Bytes, verify: Verify): Opened | Error;
   step(monoMs: number, wallMs: number, input: Uint8Array, accepted: number, done: (result: GoStepped) => void): null | Error;
   proof(nonce: Bytes): Bytes | Error;
+  /** A published release may be older than this function. */
+  heads?(): Bytes | Error;
   close(): null | Error;
 }
 
@@ -41,6 +44,8 @@ function orThrow<T>(result: T | Error): T {
 
 /** bridge.Version. */
 const version = 1;
+
+const idBytes = 32;
 
 const wasmType = "application/wasm";
 const asWasm = (body: ReadableStream | null) => new Response(body, { headers: { "Content-Type": wasmType } });
@@ -105,6 +110,10 @@ export class Wasm {
     return fromJSON(orThrow(this.go.asFounder(identitySeed, toJSON(request)))) as object;
   }
 
+  hasNews(identitySeed: Bytes, changes: object[]): boolean {
+    return orThrow(this.go.hasNews(identitySeed, toJSON(changes)));
+  }
+
   /** Returns the verified artefact to run, or nothing for the bundled one. */
   choose(update: Update, records: DiskRecord[]): Bytes | undefined {
     const artefact = orThrow(this.go.choose(toJSON(update), encode(records)));
@@ -136,6 +145,11 @@ export class Wasm {
 
   proof(nonce: Bytes): Bytes {
     return orThrow(this.go.proof(nonce));
+  }
+
+  heads(): Bytes[] | undefined {
+    const ids = orThrow(this.go.heads?.());
+    return ids && Array.from({ length: ids.length / idBytes }, (_, i) => ids.slice(i * idBytes, (i + 1) * idBytes));
   }
 
   close(): void {

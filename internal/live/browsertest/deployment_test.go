@@ -36,16 +36,7 @@ func TestIdentities(t *testing.T) {
 func TestDeployment(t *testing.T) {
 	slow.Skip(t)
 	prepare(t)
-	for _, tool := range []string{"firefox-esr", "ip", "unshare", "nsenter", "openssl"} {
-		_, err := exec.LookPath(tool)
-		if err != nil {
-			t.Fatalf("%s is missing: run scripts/setup.sh --all, or do without it: BROWSER=off", tool)
-		}
-	}
-	isolated := []string{"unshare", "--net", "env", "LGOS_ISOLATED=1", "LGOS_HOME=" + unpackedArchive(t)}
-	if os.Getuid() != 0 {
-		isolated = append([]string{"unshare", "--map-root-user"}, isolated[1:]...)
-	}
+	isolated := append(isolation(t), "LGOS_HOME="+unpackedArchive(t))
 	t.Run("two beacons", func(t *testing.T) {
 		folder, _ := runUnder(t, isolated, "two-beacons.mjs")
 		out := mustVerify(t, folder, filepath.Join(folder, "beacons"))
@@ -58,6 +49,21 @@ func TestDeployment(t *testing.T) {
 		mustVerify(t, folder, filepath.Join(folder, "beacon"))
 	})
 	t.Run("relay", func(t *testing.T) { runUnder(t, isolated, "relay.mjs") })
+}
+
+// isolation returns a command that starts a script in a network namespace of its own. It ends in env, so variables may follow.
+func isolation(t *testing.T) []string {
+	t.Helper()
+	for _, tool := range []string{"firefox-esr", "ip", "unshare", "nsenter", "openssl"} {
+		_, err := exec.LookPath(tool)
+		if err != nil {
+			t.Fatalf("%s is missing: run scripts/setup.sh --all, or do without it: BROWSER=off", tool)
+		}
+	}
+	if os.Getuid() != 0 {
+		return []string{"unshare", "--map-root-user", "--net", "env", "LGOS_ISOLATED=1"}
+	}
+	return []string{"unshare", "--net", "env", "LGOS_ISOLATED=1"}
 }
 
 // unpackedArchive builds the archive, and returns its folder in a temporary one.

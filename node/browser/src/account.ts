@@ -6,6 +6,7 @@ import { isQuotaError } from "./idb.ts";
 import { Joiner } from "./join.ts";
 import { findNewerSpaces } from "./memberships.ts";
 import { NodeWorker } from "./node-worker.ts";
+import { updateNotes } from "./notes.ts";
 import { Profile, type StoredSpace } from "./profile.ts";
 import type { Ending } from "./protocol.ts";
 import { deleteRecordings } from "./recordings.ts";
@@ -155,6 +156,7 @@ export class Account {
     const entered = await this.joiner.enter(servers, await this.joiner.member(seeds, fromBase64(space)));
     const wrapped = await this.profile.wrapper.wrap(seeds.identity);
     await this.profile.updateSpace(space, () => ({ ...entered, identity: wrapped, recoverable }));
+    await updateNotes(this.profile, space, () => ({ isFetching: true }));
   }
 
   /** Reports whether the browser has promised not to evict the profile. */

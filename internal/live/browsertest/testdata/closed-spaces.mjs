@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import {assertAccessible} from './accessible.mjs';
 import {startLive, status, test, until} from './harness.mjs';
-import {askedAgain, brand, bringIn, found, hasDisk, isIn, isMarked, needed, news, settled, switchTo} from './other-spaces.mjs';
+import {askedAgain, bringIn, foundWithChannel, hasDisk, isMarked, needed, news, switchTo} from './other-spaces.mjs';
 import {createRoom} from './rooms.mjs';
+import {brand, isIn, settled} from './switcher.mjs';
 import {attach, make, makeDocument, node, openDocument, ownerAndMember, routeOf, runSteps, visit} from './team.mjs';
 import {User} from './user.mjs';
 
@@ -203,7 +204,7 @@ await test(async () => {
   live = await startLive({flags: ['--sealed', '--name', 'Team']});
   const [ann, bob] = await ownerAndMember(live);
   earlyFile = await ann.saveRecovery(passphrase);
-  garden = await found(ann, 'Garden');
+  garden = await foundWithChannel(ann, 'Garden');
   await ann.setName('Ann Lee');
   await bringIn(ann, bob, 'Garden');
   await bob.setName('Bób Stone');

@@ -1,11 +1,8 @@
 // What the tests of a user with several spaces share.
 import {until} from './harness.mjs';
+import {brand, found, isIn, pick, spaceOf} from './switcher.mjs';
 import {make, visit} from './team.mjs';
 
-export const brand = user => user.page.locator('.brand > button');
-export const isIn = (user, name) => brand(user).filter({hasText: name}).waitFor();
-export const spaceOf = user => user.page.evaluate(() => Uint8Array.fromBase64(globalThis.lgos.spaceID).toHex());
-export const settled = user => until('all is durable', () => user.page.evaluate(() => globalThis.lgos.settle()));
 export const hasDisk = (user, space) => user.page.evaluate(async name => (await indexedDB.databases()).some(d => d.name === name), `lgos-node-${space}`);
 
 /** Waits until the switcher's button says some things beside its name, and nothing else. */
@@ -15,19 +12,14 @@ export const isMarked = (user, ...marks) => until(`the switcher's marks are [${m
 export const news = 'News in 1 other space', needed = 'You are needed in 1 other space';
 
 export async function switchTo(user, name) {
-  await brand(user).click();
-  await user.role('list', 'Your spaces').getByRole('link', {name}).click();
+  await pick(user, name);
   await user.role('dialog', 'Your spaces').waitFor({state: 'detached'});
   await isIn(user, name);
 }
 
 /** Founds a space with a channel, and opens that. It returns the ids of both. */
-export async function found(user, name) {
-  await brand(user).click();
-  const dialog = user.role('dialog', 'Your spaces');
-  await dialog.getByText('Create a space').click();
-  await dialog.getByRole('textbox', {name: 'Name of the new space'}).fill(name);
-  await dialog.getByRole('button', {name: 'Create', exact: true}).click();
+export async function foundWithChannel(user, name) {
+  await found(user, name);
   await isIn(user, name);
   const channel = await make(user, 'create_channel', {name: 'general'});
   await visit(user, `chat/${channel}`);

@@ -4,7 +4,8 @@ import {randomBytes} from 'node:crypto';
 import {setTimeout as sleep} from 'node:timers/promises';
 import {assertAccessible} from './accessible.mjs';
 import {chromiumArgs, startLive, test, until} from './harness.mjs';
-import {askedAgain, found, hasDisk, isIn, settled, switchTo} from './other-spaces.mjs';
+import {askedAgain, foundWithChannel, hasDisk, switchTo} from './other-spaces.mjs';
+import {isIn, settled} from './switcher.mjs';
 import {attach, make, visit, wide} from './team.mjs';
 import {User} from './user.mjs';
 
@@ -97,7 +98,7 @@ await test(async () => {
   await ann.page.setViewportSize(wide);
   await isIn(ann, 'Team');
   for (const name of ['Drafty', 'One', 'Two', 'Three']) {
-    spaces[name] = (await found(ann, name)).space;
+    spaces[name] = (await foundWithChannel(ann, name)).space;
     await attach(ann, ['noise.bin', randomBytes(fileBytes)]);
     await ann.say('A file');
     await ann.role('button', 'Download noise.bin').waitFor();

@@ -1,7 +1,8 @@
 // Ann uses Firefox, and founds Garden beside Team. Bob, in Chromium, joins only Garden.
 import {startLive, test} from './harness.mjs';
 import {addLAN, beginNetwork} from './network.mjs';
-import {found, isIn, isMarked, news, settled, switchTo} from './other-spaces.mjs';
+import {foundWithChannel, isMarked, news, switchTo} from './other-spaces.mjs';
+import {isIn, settled} from './switcher.mjs';
 import {visit} from './team.mjs';
 import {User} from './user.mjs';
 
@@ -11,7 +12,7 @@ await test(async () => {
   const live = await startLive({flags: ['--sealed', '--name', 'Team']});
   const ann = await User.open('ann', live.admin, {browser: 'firefox-esr'});
   await isIn(ann, 'Team');
-  const {channel} = await found(ann, 'Garden');
+  const {channel} = await foundWithChannel(ann, 'Garden');
   await ann.say('Founded in Firefox');
   const bob = await User.open('bob', await ann.invite({note: 'Bob'}));
   await bob.message('Founded in Firefox');

@@ -4,7 +4,8 @@ import {once} from 'node:events';
 import {cpSync} from 'node:fs';
 import {createServer} from 'node:net';
 import {startLive, status, test, until} from './harness.mjs';
-import {bringIn, found, isIn, isMarked, news, settled, spaceOf, switchTo} from './other-spaces.mjs';
+import {bringIn, foundWithChannel, isMarked, news, switchTo} from './other-spaces.mjs';
+import {isIn, settled, spaceOf} from './switcher.mjs';
 import {make, visit} from './team.mjs';
 import {User} from './user.mjs';
 
@@ -34,7 +35,7 @@ await test(async () => {
   const bob = await User.open('bob', await ann.invite({note: 'Bob'}));
   await isIn(bob, 'Team');
   const team = {space: await spaceOf(ann), channel: await make(ann, 'create_channel', {name: 'hall'})};
-  const garden = await found(ann, 'Garden');
+  const garden = await foundWithChannel(ann, 'Garden');
   await ann.say('On both servers');
   await bringIn(ann, bob, 'Garden');
   await bob.message('On both servers');

@@ -34,5 +34,6 @@ export async function bringIn(admin, user, name) {
 
 /** Waits until the page has taken in an answer to a request that it makes from now on. It asks again only after that. */
 export async function askedAgain(user) {
-  for (let i = 0; i < 2; i++) await user.page.waitForRequest('**/activity');
+  const isForNews = request => request.url().endsWith('/activity') && request.postDataJSON().members.length > 1; // a drop names one space
+  for (let i = 0; i < 2; i++) await user.page.waitForRequest(isForNews);
 }

@@ -39,7 +39,7 @@ async function reloadAndLook(user, act) {
   await user.page.reload();
   await user.go('Settings');
   await act?.();
-  await askedAgain(user);
+  for (let i = 0; i < 2; i++) await askedAgain(user);
 }
 
 /** An earlier release has noted no size, so the page has to measure the disk. */

@@ -5,12 +5,11 @@ import { withDisks } from "./dropping.ts";
 import { readNotes, updateNotes } from "./notes.ts";
 import type { Profile, StoredSpace } from "./profile.ts";
 
-/** It must precede the node's boot. A space that the user has just joined or founded has screens of its own. */
+/** It must precede the node's boot. Restoring a space makes the note too, and joining one has screens of its own. */
 export async function noteIfUnfetched(profile: Profile, stored: StoredSpace): Promise<void> {
   if ((await withDisks([stored])).length > 0) return;
-  const mayBeRestored = stored.identity !== undefined; // also a space that is newer than the recovery file
   const wasOpenHere = (await readNotes(profile, stored)).at !== undefined;
-  if (mayBeRestored || wasOpenHere) await updateNotes(profile, stored.admission.space, () => ({ isFetching: true }));
+  if (wasOpenHere) await updateNotes(profile, stored.admission.space, () => ({ isFetching: true }));
 }
 
 export const endFetching = (profile: Profile, space: string): Promise<void> => updateNotes(profile, space, () => ({ isFetching: undefined }));

@@ -20,7 +20,7 @@ export GOFLAGS := $(filter-out $(FAST_FLAGS),$(shell go env GOFLAGS)) $(FAST_FLA
 unexport GIT_DIR GIT_COMMON_DIR GIT_WORK_TREE GIT_INDEX_FILE GIT_PREFIX
 export GIT_OPTIONAL_LOCKS := 0
 
-.PHONY: help run live web external compare quick test test-all transcripts check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) digests sweep twice soak mutants coverage operators fuzz bench report setup build lean clean
+.PHONY: help run live web external compare quick test test-all transcripts check check-format check-bench dist cross cross-js cross-wasip1 cross-386 cross-nocgo $(SYSTEMS:%=cross-%) digests twice soak mutants coverage operators fuzz bench report setup build lean clean
 
 # It lists each target that has a comment with two hash signs, under the title that precedes it.
 help:
@@ -119,7 +119,7 @@ clean: ## remove what was built, not what setup installed
 quick: ## while editing: gofmt, eight scenarios, and the main unit tests
 	@scripts/test.sh quick
 
-test: ## what CI runs on every commit (STAGES='lint unit' picks some stages)
+test: ## the tests for every commit (STAGES='docs unit' picks some stages)
 	@scripts/test.sh short
 
 test-all: ## make test with the slow tests, and every build and mutant (RESUME=1 continues)
@@ -131,7 +131,7 @@ TAB_PACKAGES = ./node/browser/wasm ./sim/runner ./sim/runner/tab ./internal/jobs
 check-format:
 	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }
 
-check: check-format ## gofmt, vet and staticcheck, also of the code for a browser; tsc and ESLint
+check: check-format ## the linters: gofmt, vet, staticcheck, tsc and ESLint
 	go vet ./...
 	go tool staticcheck ./...
 	GOOS=js GOARCH=wasm go vet -tags tab,lean $(TAB_PACKAGES)
@@ -139,7 +139,7 @@ check: check-format ## gofmt, vet and staticcheck, also of the code for a browse
 	[ "$(BROWSER)" = off ] || scripts/web.sh check
 
 # The other libraries' benchmarks are a module of their own, with large dependencies.
-check-bench:
+check-bench: ## vet and staticcheck of the module sim/bench
 	staticcheck=$$(go tool -n staticcheck) && cd sim/bench && go vet -tags libp2p ./... && $$staticcheck -tags libp2p ./...
 
 # internal/testkit/transcript tests that no package is missing here, and lists those that are left alone.
@@ -152,9 +152,6 @@ transcripts: ## after a change of the node: rewrite the tests' transcripts and g
 
 digests: build ## run every scenario on both engines, and compare the digests
 	scripts/each.sh twice 60 --seed 1 --judge
-
-# The released name of digests.
-sweep: digests
 
 twice: build ## run one scenario in two processes, and compare the digests (NAME=partition-heal)
 	$(SIM) twice $(or $(NAME),partition-heal) --nodes $(NODES) --seed 7

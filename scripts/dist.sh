@@ -21,6 +21,7 @@ go build -ldflags "-w -X github.com/lifegraph-os/lgos-sim/scenarios.Commit=$comm
 scripts/web.sh
 cp -R bin/web "$temp/$name/"
 rm -rf "$temp/$name/web/update" # releases that were published from this checkout
+scripts/web.sh pack "$temp/$name/web"
 cp README.md scripts/lgos.service "$temp/$name/"
 [ ! -d docs ] || cp -R docs "$temp/$name/"
 mkdir "$temp/$name/scenarios"

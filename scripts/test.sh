@@ -2,15 +2,15 @@
 # Runs the stages of `make quick` (test.sh quick), `make test` (test.sh short) or `make test-all` (test.sh all), and prints the time
 # of each and the slowest tests. Each runs the same checks on every commit. A stage that fails does not stop the others,
 # unless they need it. docs/contributing/testing.md describes the stages.
-# STAGES='lint docs' runs only these, after setup and build. With RESUME=1, test.sh all skips what has passed on the same tree.
+# STAGES='release docs' runs only these, after setup and build. With RESUME=1, test.sh all skips what has passed on the same tree.
 set -uo pipefail
 cd "$(dirname "$0")/.."
 
 mode=${1:-}
 case "$mode" in
-  quick) stages='lint scenarios unit' ;;
-  short) stages='lint release docs modules scenarios digests builds mutants unit' ;;
-  all) stages='lint release docs modules scenarios digests builds mutants race unit' ;;
+  quick) stages='format scenarios unit' ;;
+  short) stages='release docs modules scenarios digests builds mutants unit' ;;
+  all) stages='release docs modules scenarios digests builds mutants race unit' ;;
   *) echo "usage: scripts/test.sh quick|short|all" >&2; exit 3 ;;
 esac
 for name in ${STAGES:-}; do
@@ -53,7 +53,7 @@ release_tests='^TestRelease(Files|Names|Replay)$'
 
 run_make() { make --no-print-directory "$@"; }
 
-# go_test ARG... runs go test without vet, which the stage lint runs. It keeps the events in a new file of the current stage.
+# go_test ARG... runs go test without vet, which make check runs. It keeps the events in a new file of the current stage.
 go_test() {
   local format=standard-quiet number=1
   [[ " ${TEST_FLAGS:-} $* " != *' -v '* ]] || format=standard-verbose
@@ -85,13 +85,7 @@ stage_setup() { scripts/setup.sh $setup_flag && scripts/external.sh && scripts/t
 install_page() { [ "${BROWSER:-}" = off ] || scripts/web.sh install >/dev/null; }
 stage_build() { run_make build; }
 
-stage_lint() {
-  case "$mode" in
-    quick) run_make check-format ;;
-    short) run_make check ;;
-    all) run_make check check-bench ;;
-  esac
-}
+stage_format() { run_make check-format; }
 
 stage_unit() {
   if [ "$mode" = quick ]; then
@@ -140,7 +134,7 @@ compare_engines() { PART=$1 scripts/each.sh twice 60 "${flags[@]}"; }
 stage_builds() {
   local determinism=(go_test -count=1 -v ./scenarios/determinism -args -command "$PWD/bin/lgos-sim")
   if [ "$mode" = all ]; then
-    step determinism "${determinism[@]}" && run_make cross
+    step determinism "${determinism[@]}" && run_make cross check-bench
   else
     "${determinism[@]}" -build native
   fi
@@ -192,24 +186,17 @@ slowest_tests() {
     awk '{ printf "%9s  %s %s\n", $3, $1, $2 }'
 }
 
-# selected_stages NAME... runs those of the stages that STAGES selects.
-selected_stages() {
-  local name
-  for name; do [[ " ${STAGES:-$stages} " != *" $name "* ]] || stage "$name"; done
-}
-
 if stage setup && stage build; then
-  # lint fills the time in which the other stages use one core. A pipeline, unlike a background job, ends on Ctrl-C.
-  selected_stages lint >"$temp/lint.log" 2>&1 | selected_stages release docs modules scenarios digests builds mutants race
-  cat "$temp/lint.log"
-  selected_stages unit
+  for name in $stages; do
+    [[ " ${STAGES:-$stages} " != *" $name "* ]] || stage "$name"
+  done
 fi
 
 printf '\n== slowest tests (wall time; a cached test shows its earlier time)\n'
 slowest_tests
 
 failed=0 cpu=0
-printf '\n== summary (lint runs beside the stages before unit)\n'
+printf '\n== summary\n'
 for name in setup build $stages; do
   [ -f "$temp/$name.code" ] || continue
   cat "$temp/$name.line"

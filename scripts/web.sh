@@ -2,6 +2,7 @@
 # Builds the page and the node for a browser into bin/web, which lgos-sim live serves. It installs the npm packages that
 # node/browser pins, and rebuilds only what changed.
 #   scripts/web.sh          builds; with JOBS=off, without what a tab needs for file import, agents and computing
+#   scripts/web.sh pack DIR compresses a copy of bin/web again, at the levels of Brotli that take minutes
 #   scripts/web.sh check    runs tsc on node/browser, the viewer and the external examples, and ESLint on the repository's scripts
 #   scripts/web.sh viewer   builds scenarios/view/page/panels.js, which is committed
 #   scripts/web.sh install  only installs the packages, and prints their folder
@@ -51,23 +52,40 @@ build_page() {
 
 describe_node() { go run -trimpath ./$source/internal/describe $out/node.wasm.gz >$out/node.json; }
 
-# compress FILE QUALITY writes FILE.gz, and FILE.br at that level of Brotli.
-compress() {
-  gzip -9 --no-name --stdout "$1" >"$1.gz.new"
+# brotli FILE QUALITY writes FILE.br at that level.
+brotli() {
   node -e 'const fs = require("fs"), zlib = require("zlib"), { BROTLI_PARAM_QUALITY, BROTLI_PARAM_LGWIN } = zlib.constants;
     const params = { [BROTLI_PARAM_QUALITY]: Number(process.argv[1]), [BROTLI_PARAM_LGWIN]: 24 };
     fs.writeFileSync(1, zlib.brotliCompressSync(fs.readFileSync(0), { params }));' "$2" <"$1" >"$1.br.new"
-  mv "$1.gz.new" "$1.gz"
   mv "$1.br.new" "$1.br"
 }
 
-# What every first visit downloads gets a higher level. The highest would take minutes for the node.
+# compress FILE writes FILE.gz, and FILE.br at a level that takes a second for the node.
+compress() {
+  gzip -9 --no-name --stdout "$1" >"$1.gz.new"
+  mv "$1.gz.new" "$1.gz"
+  brotli "$1" 5
+}
+
 compress_if_changed() {
-  local quality=11
-  [[ $1 != $out/node.wasm ]] || quality=10
-  [[ $1 != $out/jobs/* ]] || quality=7
   [ -f "$1.gz" ] && [ -f "$1.br" ] || rm -f "$stamps/${1//\//-}"
-  if_changed "${1//\//-}" "$quality $(cksum <"$1")" compress "$1" $quality
+  if_changed "${1//\//-}" "$(cksum <"$1")" compress "$1"
+}
+
+# compressible FOLDER prints the files that the server sends in compressed form.
+compressible() { find "$1" -type f \( -name '*.wasm' -o -name '*.js' -o -name '*.mjs' -o -name '*.css' \); }
+
+# pack FOLDER gives the higher levels to what every first visit downloads. The highest would take too long for the node.
+pack() {
+  local file
+  [ -f "$1/index.html" ] || { echo "web: '$1' has no index.html; give pack a copy of $out" >&2; exit 3; }
+  compressible "$1" | while read -r file; do
+    case "$file" in
+      "$1"/jobs/*) brotli "$file" 7 ;;
+      "$1"/node.wasm) brotli "$file" 10 ;;
+      *) brotli "$file" 11 ;;
+    esac
+  done
 }
 
 build() {
@@ -84,7 +102,7 @@ build() {
   if_changed node "$(cksum <$out/node.wasm.gz)" describe_node
   if_changed page "$commit $sources $(<$out/node.json)" build_page
   [ "${JOBS:-}" = off ] || scripts/web-jobs.sh $out/jobs $stamps/jobs
-  find $out -type f \( -name '*.wasm' -o -name '*.js' -o -name '*.mjs' -o -name '*.css' \) | while read -r file; do
+  compressible $out | while read -r file; do
     compress_if_changed "$file"
   done
 }
@@ -107,6 +125,7 @@ lint() {
 
 case "${1:-build}" in
   build) install_packages; build ;;
+  pack) pack "${2:-}" ;;
   check)
     install_packages
     scripts/peers.sh # for the types of yjs
@@ -119,5 +138,5 @@ case "${1:-build}" in
     ;;
   viewer) install_packages; bundle_viewer >$viewer_script ;;
   install) install_packages; echo "$modules" ;;
-  *) echo "usage: scripts/web.sh [build|check|viewer|install]" >&2; exit 3 ;;
+  *) echo "usage: scripts/web.sh [build|pack DIR|check|viewer|install]" >&2; exit 3 ;;
 esac

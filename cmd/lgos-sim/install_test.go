@@ -109,7 +109,8 @@ func TestDistScript(t *testing.T) {
 		root := t.TempDir()
 		writeScripts(t, root, map[string]string{
 			"scripts/dist.sh": string(script), "scripts/setup.sh": fmt.Sprintf("#!/bin/sh\nexit %d", c.setupExit),
-			"scripts/web.sh": "#!/bin/sh\nmkdir bin/web && : >bin/web/index.html", "README.md": "", "scripts/lgos.service": "",
+			"scripts/web.sh": "#!/bin/sh\nif [ \"$1\" = pack ]; then : >\"$2/app.js.br\"; else mkdir bin/web && : >bin/web/index.html; fi",
+			"README.md": "", "scripts/lgos.service": "",
 			"scenarios/examples/chat.yaml": "", "scenarios/examples/external/dist/gun.js": "",
 			"docs/guide/install.md": "", "third_party/ort/libonnxruntime.so.1": "",
 			"bin/git": "#!/bin/sh\ncase $1 in rev-parse) echo 0123456789abcdef ;; describe) exit 1 ;; esac",
@@ -121,7 +122,7 @@ func TestDistScript(t *testing.T) {
 		out, err := cmd.CombinedOutput()
 		for text, want := range map[string]bool{
 			"dist/" + name + ".tar.gz": true, name + "/docs/guide/install.md": true, "scenarios.Commit=0123456789abcdef\n": true,
-			name + "/scenarios/examples/chat.yaml": true, "gun.js": false,
+			name + "/scenarios/examples/chat.yaml": true, "gun.js": false, name + "/web/app.js.br": true,
 			name + "/web/index.html": true, name + "/libonnxruntime.so.1": c.library, "has no ONNX Runtime": !c.library,
 		} {
 			if err != nil || strings.Contains(string(out), text) != want {

@@ -17,21 +17,12 @@ func TestMakeHelpIsGroupedAndFits(t *testing.T) {
 	const columns = 100
 	out, code := makefileTree(t).shell("make --no-print-directory")
 	want := regexp.MustCompile(`(?s)^Run:\n  make run .*\n\nBuild:\n.*\n\nTest:\n.*\n  make digests .*\n\nVariables:\n`)
-	if code != 0 || !want.MatchString(out) || strings.Contains(out, "make sweep") {
-		t.Errorf("want groups with make digests and without make sweep, got exit %d and\n%s", code, out)
+	if code != 0 || !want.MatchString(out) {
+		t.Errorf("want groups with make digests, got exit %d and\n%s", code, out)
 	}
 	for line := range strings.SplitSeq(out, "\n") {
 		if len(line) > columns {
 			t.Errorf("over %d columns: %s", columns, line)
-		}
-	}
-}
-
-func TestMakeDigestsKeepsItsOldName(t *testing.T) {
-	for _, target := range []string{"digests", "sweep"} {
-		out, code := makefileTree(t).shell("make --dry-run " + target)
-		if code != 0 || !strings.Contains(out, "scripts/each.sh twice") {
-			t.Errorf("make %s: exit %d\n%s", target, code, out)
 		}
 	}
 }

@@ -80,8 +80,7 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 		{"quick short all", "external.sh", "setup"},
 		{"quick short all", "web.sh install", "setup"},
 		{"quick short all", "make --no-print-directory build", "build"},
-		{"quick short all", "directory check", "lint"},
-		{"all", "check-bench", "lint"},
+		{"quick", "check-format", "format"},
 		{"short all", "internal/repotest/release", "release"},
 		{"short all", "internal/repotest/doctest", "docs"},
 		{"short all", "agents run ../build -check", "modules"},
@@ -92,7 +91,7 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 		{"short", "lgos-sim twice", "digests"},
 		{"all", "each.sh twice", "digests"},
 		{"short all", "determinism", "builds"},
-		{"all", "cross", "builds"},
+		{"all", "cross check-bench", "builds"},
 		{"short", "mutants.sh listed", "mutants"},
 		{"all", "mutants.sh part 0/4", "mutants"},
 		{"all", "mutants.sh harmless", "mutants"},
@@ -119,23 +118,18 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 // selecting returns a value of STAGES under which a stage runs. The stages setup and build always do, and cannot be named.
 func selecting(stage string) string {
 	if stage == "setup" || stage == "build" {
-		return "lint"
+		return "scenarios"
 	}
 	return stage
 }
 
-// TestStagesAreFixed checks that ROTATION, which release v0.2 read, is accepted and changes nothing.
-func TestStagesAreFixed(t *testing.T) {
+// TestModes checks that only make test-all runs the slow tests, and that a misspelt stage is refused.
+func TestModes(t *testing.T) {
 	tree := newStubbedTree(t)
-	varying := regexp.MustCompile(` +\d+ s +\d+ CPU-s|--jsonfile \S+`)
 	for _, mode := range []string{"quick", "short", "all"} {
-		plain, code := tree.runStages(mode)
-		if code != 0 || strings.Contains(plain, "-short") == (mode == "all") {
-			t.Errorf("%s: exit %d\n%s", mode, code, plain)
-		}
-		rotated, code := tree.runStages(mode, "ROTATION=13")
-		if code != 0 || varying.ReplaceAllString(rotated, "") != varying.ReplaceAllString(plain, "") {
-			t.Errorf("%s with ROTATION: exit %d\n%swant\n%s", mode, code, rotated, plain)
+		out, code := tree.runStages(mode)
+		if code != 0 || strings.Contains(out, "-short") == (mode == "all") {
+			t.Errorf("%s: exit %d\n%s", mode, code, out)
 		}
 	}
 	if out, code := tree.runStages("short", "STAGES=units"); code != usageCode {

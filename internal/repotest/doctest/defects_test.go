@@ -22,8 +22,9 @@ type shownDefect struct {
 	named                  string // the release that the manual names, in the command or in its plan
 }
 
-// TestKnownDefectsAreShown checks that the manual has a command for each defect of a release, and runs those commands. The
-// defects come from the generated table of released builds, which the tests of package checkers compare with the code.
+// TestKnownDefectsAreShown checks that the manual has a command for each defect of a release, and runs those commands: under
+// -short, one of each release. The defects come from the generated table of released builds, which the tests of package
+// checkers compare with the code.
 func TestKnownDefectsAreShown(t *testing.T) {
 	var shown []shownDefect
 	var got, want []string
@@ -50,7 +51,7 @@ func TestKnownDefectsAreShown(t *testing.T) {
 		t.Errorf("%s has commands for\n%q, want\n%q", defectsTable, got, want)
 	}
 
-	for _, d := range slow.Cases(t, 24, shown) {
+	for _, d := range slow.OnePer(t, shown, func(d shownDefect) string { return d.release }) {
 		t.Run(d.release+"/"+d.name, func(t *testing.T) {
 			if r := d.run(t); !d.isIn(r) {
 				t.Errorf("%s does not show the defect; its outcome is %+v", d.command, r.Grade())

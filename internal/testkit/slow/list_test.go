@@ -82,7 +82,7 @@ func leftOut(function *ast.FuncDecl) (extent string) {
 			case "slow.Skip":
 				extent = "whole"
 				return false
-			case "slow.Cases", "testing.Short":
+			case "slow.Cases", "slow.OnePer", "testing.Short":
 				if extent == "" {
 					extent = "part"
 				}

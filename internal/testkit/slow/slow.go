@@ -25,3 +25,21 @@ func Cases[T any](t testing.TB, n int, cases []T) []T {
 	t.Logf("-short: running %d of %d cases; make test-all runs them all", len(some), len(cases))
 	return some
 }
+
+// OnePer returns all the cases, or under -short the first one of each group.
+func OnePer[T any, G comparable](t testing.TB, cases []T, group func(T) G) []T {
+	t.Helper()
+	if !testing.Short() {
+		return cases
+	}
+	var some []T
+	seen := map[G]bool{}
+	for _, c := range cases {
+		if !seen[group(c)] {
+			some = append(some, c)
+		}
+		seen[group(c)] = true
+	}
+	t.Logf("-short: running %d of %d cases; make test-all runs them all", len(some), len(cases))
+	return some
+}

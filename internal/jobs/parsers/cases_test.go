@@ -81,8 +81,6 @@ func TestFilesThatWereMisread(t *testing.T) {
 		{name: "row-starts-late.docx", want: "{ | Net | Gross} ¶ {Rope | 10 | 12}"},
 		{name: "superscript.pdf", want: "The hall seats 450¹ people.", note: "superscripts"},
 		{name: "tracked-join.docx", want: "The gate opens at nine.", note: "tracked"},
-		{name: "undeclared-1251.html", note: "windows-1251",
-			want: "Собрание жильцов состоится в среду вечером во дворе нашего дома. Просим всех прийти вовремя и принести с собой документы на квартиру. После собрания будет уборка территории."},
 	} {
 		file, err := os.ReadFile(filepath.Join("testdata", "cases", c.name))
 		if err != nil {

@@ -8,8 +8,6 @@ import (
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/japanese"
-	"golang.org/x/text/encoding/korean"
-	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/markup"
@@ -98,32 +96,20 @@ func TestHTML(t *testing.T) {
 }
 
 func TestCharsets(t *testing.T) {
-	const russian = "Собрание жильцов состоится в среду вечером"
 	late := "<!--" + strings.Repeat(" ", 2000) + "-->"
 	for _, c := range []struct {
 		encoding encoding.Encoding
 		reading
 	}{
+		{unicode.UTF8, reading{"undeclared UTF-8", "", "Größe", ""}},
 		{unicode.UTF8, reading{"undeclared UTF-8, after a long start", late, "Größe", ""}},
+		{unicode.UTF8, reading{"ASCII with an old declaration", "<meta charset=iso-8859-1>", "Size", ""}},
 		{unicode.UTF8BOM, reading{"UTF-8 with a mark", "<meta charset=koi8-r>", "Größe", ""}},
-		{unicode.UTF8, reading{"UTF-8 with an old declaration", "<meta charset=iso-8859-1>", "Größe", ""}},
 		{unicode.UTF16(unicode.BigEndian, unicode.UseBOM), reading{"UTF-16 with a mark", "<meta charset=utf-8>", "Größe", ""}},
-		{unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), reading{"UTF-16 without a mark", "", "Größe", ""}},
+		{charmap.Windows1252, reading{"windows-1252", "<meta charset=windows-1252>", "Größe €", ""}},
 		{charmap.Windows1251, reading{"http-equiv", `<meta http-equiv=Content-Type content="text/html; charset=windows-1251">`, "Граф", ""}},
-		{charmap.Windows1251, reading{"a late declaration", late + "<meta charset=windows-1251>", "Привет", ""}},
-		{charmap.Windows1251, reading{"an XML declaration", `<?xml version="1.0" encoding="windows-1251"?>`, "Привет", ""}},
 		{japanese.ShiftJIS, reading{"Shift JIS", "<meta charset=shift_jis>", "文書", ""}},
 		{japanese.ISO2022JP, reading{"ISO-2022-JP", "<meta charset=iso-2022-jp>", "文書", ""}},
-		{charmap.Windows1252, reading{"undeclared windows-1252", "", "Größe €", "windows-1252"}},
-		{charmap.Windows1252, reading{"undeclared French", "", "L’été dernier, nous étions déjà à Noël, où ça gèle.", "windows-1252"}},
-		{charmap.Windows1252, reading{"windows-1252 that claims UTF-8", "<meta charset=utf-8>", "Größe €", "windows-1252"}},
-		{charmap.Windows1250, reading{"undeclared Polish", "<html lang=pl></html>", "Zażółć gęślą jaźń", "windows-1250"}},
-		{charmap.Windows1251, reading{"undeclared windows-1251", "", russian, "windows-1251"}},
-		{charmap.KOI8R, reading{"undeclared KOI8-R", "", russian, "koi8-r"}},
-		{charmap.Windows1255, reading{"undeclared Hebrew", "", "הספרייה פתוחה היום עד הערב והמחיר הוא שקל אחד", "windows-1255"}},
-		{japanese.ShiftJIS, reading{"undeclared Shift JIS", "", "図書館は今日の夕方まで開いています。明日はお休みです。", "shift_jis"}},
-		{simplifiedchinese.GBK, reading{"undeclared GBK", "", "图书馆今天开放到晚上，明天我们一起去学校看书。", "gbk"}},
-		{korean.EUCKR, reading{"undeclared EUC-KR", "", "도서관은 오늘 저녁까지 문을 엽니다. 내일은 쉽니다.", "euc-kr"}},
 	} {
 		file, err := c.encoding.NewEncoder().Bytes([]byte(c.source + "<p>" + c.want))
 		if err != nil {
@@ -131,6 +117,32 @@ func TestCharsets(t *testing.T) {
 		}
 		c.check(t, markup.Parse(file))
 	}
-	stray := reading{"UTF-8 with a stray byte", late + "<meta charset=utf-8><p>Привет\xff", "Привет\ufffd", "U+FFFD"}
-	stray.check(t, markup.Parse([]byte(stray.source)))
+}
+
+func TestUncertainCharsetsAreRefused(t *testing.T) {
+	const undeclared = "declare no other charset"
+	late := "<!--" + strings.Repeat(" ", 2000) + "-->"
+	for _, c := range []struct {
+		encoding     encoding.Encoding
+		source, want string
+	}{
+		{charmap.Windows1252, "<p>Größe €", undeclared},
+		{charmap.Windows1252, "<meta charset=utf-8><p>Größe €", undeclared},
+		{charmap.Windows1251, "<p>Собрание жильцов", undeclared},
+		{charmap.Windows1251, late + "<meta charset=windows-1251><p>Привет", undeclared},
+		{japanese.ShiftJIS, "<p>図書館", undeclared},
+		{japanese.ISO2022JP, "<p>図書館", "ISO-2022-JP"},
+		{unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), "<p>Größe", "UTF-16 without a byte-order mark"},
+		{unicode.UTF8, "<meta charset=iso-8859-1><p>Größe", "its bytes are valid UTF-8"},
+		{charmap.Windows1252, "<meta charset=shift_jis><p>é</p>", "not valid in it"},
+	} {
+		file, err := c.encoding.NewEncoder().Bytes([]byte(c.source))
+		if err != nil {
+			t.Fatal(c.source, err)
+		}
+		refusal := markup.Parse(file).Refusal
+		if refusal == nil || !strings.Contains(refusal.Why, c.want) || !strings.Contains(refusal.Why, "save it as UTF-8") {
+			t.Errorf("%q in %v: got %+v, want a refusal with %q", strings.TrimPrefix(c.source, late), c.encoding, refusal, c.want)
+		}
+	}
 }

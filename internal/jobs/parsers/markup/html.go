@@ -26,9 +26,12 @@ type page struct {
 type converter func(p *page, f *flow.Flow, n *html.Node, style flow.Style)
 
 func parseHTML(d *flow.Document, body *flow.Flow, file []byte) {
-	text := decodeHTML(d, file)
+	text, doubt := decodeHTML(file)
 	if !isHTML(text) {
-		flow.Refuse(ingest.Unsupported, "it is not HTML, DOCX or PDF")
+		flow.Refuse(ingest.Unsupported, "it is not HTML, DOCX or PDF"+hintOfUTF16(text))
+	}
+	if doubt != "" {
+		flow.Refuse(ingest.Unsupported, "its encoding is uncertain: "+doubt+"; save it as UTF-8, with <meta charset=utf-8>")
 	}
 	checkSize(text)
 	checkComplete(d, text)

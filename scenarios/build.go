@@ -98,7 +98,7 @@ func prepareRehearsed(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobRe
 	if set.Nodes != 0 && (set.Nodes < 2 || set.Nodes > spec.MaxNodes) {
 		return nil, fmt.Errorf("--nodes %d is not in 2..%d", set.Nodes, spec.MaxNodes)
 	}
-	if err := spec.CheckExtensions(spec.ExtensionsOf(&s)); err != nil {
+	if err := spec.CheckExtensions(s.Extensions()); err != nil {
 		return nil, err
 	}
 	b, err := newBuilder(s, set, plan, jobs, rehearsal)
@@ -131,7 +131,7 @@ func newBuilder(s Scenario, set Settings, plan *sim.Plan, jobs []sim.JobResult, 
 	nodes := cmp.Or(set.Nodes, s.Nodes)
 	seed := sim.Seed(set.Seed)
 	b := &builder{scenario: s, written: written, position: position, settings: set, data: data, rehearsal: rehearsal}
-	if b.kernels, err = spec.KernelSet(spec.ExtensionsOf(&s)); err != nil {
+	if b.kernels, err = spec.KernelSet(s.Extensions()); err != nil {
 		return nil, err
 	}
 	if b.policy, err = spec.BroadcastPolicy(&s, set.Strategies); err != nil {
@@ -266,7 +266,7 @@ func (b *builder) mayBatchCheckers() bool {
 	case set.Observe != nil && !set.ObserveLate:
 		return false
 	}
-	return len(spec.ExtensionsOf(&b.scenario).Checkers) == 0 && !b.hasCustomSeats()
+	return len(b.scenario.Extensions().Checkers) == 0 && !b.hasCustomSeats()
 }
 
 // classes returns the names of the frame classes, for the ledger.

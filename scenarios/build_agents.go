@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/runner"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
-	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // runsAgents reports whether a workload or a step of the scenario runs an agent.

@@ -53,5 +53,5 @@ func (b *builder) customSeat(h sim.HostID, seat sim.Seat) sim.Seat {
 }
 
 func (b *builder) hasCustomSeats() bool {
-	return b.settings.Seat != nil || len(spec.ExtensionsOf(&b.scenario).Processes) > 0
+	return b.settings.Seat != nil || len(b.scenario.Extensions().Processes) > 0
 }

@@ -44,13 +44,13 @@ func (b *builder) countedVerdicts(verdicts []results.Verdict) []results.Verdict 
 	switch {
 	case !spec.ChecksOnlyInvariants(b.settings.Set):
 		because = " left out, because the run exceeds max_nodes"
-		counted = slices.DeleteFunc(slices.Clone(verdicts), func(v results.Verdict) bool { return v.Checker != script.StepsChecker })
+		counted = slices.DeleteFunc(slices.Clone(verdicts), func(v results.Verdict) bool { return v.Checker != results.StepsChecker })
 	case steps > 0:
-		counted = append(counted, waived(script.StepsChecker, "the results of "+plural.Count(steps, "step")+leftOutWhy))
+		counted = append(counted, waived(results.StepsChecker, "the results of "+plural.Count(steps, "step")+leftOutWhy))
 	}
 	leftOut := len(b.scenario.Assert) - len(b.countedAssertions())
 	why := plural.Count(leftOut, "assertion") + because
-	i := slices.IndexFunc(verdicts, func(v results.Verdict) bool { return v.Checker == script.AssertionsChecker })
+	i := slices.IndexFunc(verdicts, func(v results.Verdict) bool { return v.Checker == results.AssertionsChecker })
 	switch {
 	case i >= 0:
 		if leftOut > 0 && verdicts[i].Outcome == results.Pass {
@@ -58,7 +58,7 @@ func (b *builder) countedVerdicts(verdicts []results.Verdict) []results.Verdict 
 		}
 		counted = append(counted, verdicts[i])
 	case leftOut > 0:
-		counted = append(counted, waived(script.AssertionsChecker, why))
+		counted = append(counted, waived(results.AssertionsChecker, why))
 	}
 	return counted
 }

@@ -10,7 +10,7 @@ import (
 
 // openCompiled opens a compiled build. In the run of a plan it must be the one that the plan pins.
 func (b *builder) openCompiled(name, folder string) (*wasmnode.Build, error) {
-	return wasmnode.Options{Folder: folder, SHA256: spec.PinnedBuilds(&b.scenario)[name]}.Open(name)
+	return wasmnode.Options{Folder: folder, SHA256: b.scenario.PinnedBuilds()[name]}.Open(name)
 }
 
 // compiledBuilds lists the compiled builds of the run, each once.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -57,7 +58,7 @@ func (b *builder) undrawnCheaterWarning(l *sim.Ledger) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("%s/%s: no cheater misbehaved, so the run says nothing about cheating; "+
-		"give it consent and terms, and raise the task's quorum until it must be drawn", script.StepsChecker, step.Label)}
+		"give it consent and terms, and raise the task's quorum until it must be drawn", results.StepsChecker, step.Label)}
 }
 
 // idleStrategies returns the Byzantine strategies whose nodes never misbehaved.

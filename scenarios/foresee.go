@@ -7,8 +7,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/yamlfile"
 	"github.com/lifegraph-os/lgos-sim/netsim"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/remedy"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
@@ -125,7 +125,7 @@ func (b *builder) worksOnly(kinds ...string) bool {
 }
 
 func (b *builder) runsChecker(name string) bool {
-	if slices.Contains(script.Checkers(), name) {
+	if slices.Contains(results.ScriptCheckers(), name) {
 		return b.script != nil
 	}
 	return slices.ContainsFunc(b.config.Checkers, func(c sim.Checker) bool { return c.Name() == name })

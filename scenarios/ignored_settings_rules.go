@@ -202,7 +202,7 @@ func (b *builder) onlyForStrategy(name string) IgnoredSetting {
 }
 
 func (b *builder) runsBuiltinStrategy(name string) bool {
-	isCustom := b.settings.Strategies[name] != nil || spec.ExtensionsOf(&b.scenario).Strategies[name] != nil
+	isCustom := b.settings.Strategies[name] != nil || b.scenario.Extensions().Strategies[name] != nil
 	return spec.BroadcastFigures(b.scenario.Node).Strategy == name && !isCustom
 }
 

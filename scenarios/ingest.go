@@ -1,8 +1,8 @@
 package scenarios
 
 import (
+	"github.com/lifegraph-os/lgos-sim/internal/runner"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
-	"github.com/lifegraph-os/lgos-sim/sim/runner"
 )
 
 // Ingested is a parsed file, or the reason why it is refused.

@@ -3,7 +3,7 @@ package scenarios
 import (
 	"slices"
 
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -14,7 +14,7 @@ type dependentChecker interface{ Needs() []string }
 func (b *builder) dropUnneededCheckers() {
 	only := b.settings.OnlyChecker
 	readsMetrics := slices.ContainsFunc(b.scenario.Assert, func(a Assertion) bool { return a.Metric != "" })
-	if only == "" || only == script.AssertionsChecker && readsMetrics {
+	if only == "" || only == results.AssertionsChecker && readsMetrics {
 		return
 	}
 	needed := []string{only}

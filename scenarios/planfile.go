@@ -89,7 +89,7 @@ func (p *PlanFile) Bytes() ([]byte, error) {
 		Version: planVersion, Seed: p.Settings.Seed, Luck: p.Settings.Luck, Nodes: p.Settings.Nodes, Hosts: p.Settings.Hosts, Device: p.Settings.Device, Set: p.Settings.Set,
 		Bound: p.Bound, Data: p.Data, Scenario: p.Scenario, Zeros: spec.ZeroPaths(&p.Scenario), Plan: string(text),
 	}
-	if y.Builds = spec.PinnedBuilds(&p.Scenario); p.Settings.Against != "" {
+	if y.Builds = p.Scenario.PinnedBuilds(); p.Settings.Against != "" {
 		y.Against = &againstYAML{p.Settings.Against, p.Settings.AgainstShare, p.Settings.AgainstHosts}
 	}
 	if p.LuckAt.Luck != 0 {

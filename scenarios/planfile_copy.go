@@ -2,7 +2,6 @@ package scenarios
 
 import (
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -14,7 +13,7 @@ type userCode struct {
 }
 
 func userCodeOf(s *Scenario, set Settings) userCode {
-	return userCode{extensions: spec.ExtensionsOf(s), strategies: set.Strategies, seat: set.Seat}
+	return userCode{extensions: s.Extensions(), strategies: set.Strategies, seat: set.Seat}
 }
 
 func (c userCode) isEmpty() bool {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/remedy"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -26,7 +25,7 @@ func (b *builder) idleParts(res *sim.Result, verdicts []results.Verdict) (idle [
 	for _, v := range verdicts {
 		switch {
 		case v.Outcome != results.Vacuous || v.Waived != "":
-		case slices.Contains(script.Checkers(), v.Checker):
+		case slices.Contains(results.ScriptCheckers(), v.Checker):
 			add(results.IdleScript, v.Checker, v.Why, remedy.Script)
 		default:
 			cause, fix := remedy.Checker(v.Checker)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/sim/runner"
+	"github.com/lifegraph-os/lgos-sim/internal/runner"
 )
 
 // namedEmbedding returns the model that a scenario names for text.embed, or nil.

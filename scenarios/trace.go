@@ -17,9 +17,9 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/external"
+	"github.com/lifegraph-os/lgos-sim/internal/run/tracepeer"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/tracepeer"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

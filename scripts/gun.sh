@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fetches the npm package gun, against which scenarios/ham is tested, into third_party/gun, which git ignores. It is pinned
+# Fetches the npm package gun, against which scenarios/internal/ham is tested, into third_party/gun, which git ignores. It is pinned
 # by version and checksum. Only its core is used, which has no dependencies.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/internal/source/change"
 	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
 // This file gives ci the earlier builds of --compare and --base.

@@ -12,7 +12,7 @@ import (
 	"github.com/goccy/go-yaml"
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 )
 
 // TestCIExamples: the example workflows are YAML, call the commands as they are, and keep the files that those leave.

@@ -9,10 +9,10 @@ import (
 	"testing"
 
 	lgossim "github.com/lifegraph-os/lgos-sim"
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/internal/source/change"
 	"github.com/lifegraph-os/lgos-sim/internal/source/gitrepo"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
 func builtNode(t *testing.T) change.Sources {

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
 // story has a fixed size. Its assertion, on line 11, holds only while the partition stays where it is.

@@ -12,11 +12,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/internal/source/gobuild"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
 // scratchClone is a git repository with a copy of the module.

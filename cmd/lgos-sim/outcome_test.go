@@ -15,9 +15,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 	"github.com/lifegraph-os/lgos-sim/scenarios/simtest"
 )
 

@@ -11,12 +11,12 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
 	"github.com/lifegraph-os/lgos-sim/internal/output/claim"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
 // tools returns the commands that the lean build leaves out.

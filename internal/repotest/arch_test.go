@@ -94,7 +94,7 @@ func table() []row {
 		{spec, "a spec is written apart from what it judges", []string{spec}},
 		{"sim", "the world knows no LGOS", []string{"node/step", "netsim"}},
 		{"sim/fault", "a fault does things to the world alone", []string{"=sim", "node/step", "netsim", "internal/run/needs", "internal/input/explicit"}},
-		{"sim/runner", "it knows the contracts of jobs alone", []string{"=sim", "node/step", "sim/runner", "node/agent", "node/ingest", "gpu", "gpu/device", "internal/run/submission", "internal/run/jobinput", "internal/jobs", "=internal/models", "internal/models/modelstore", "internal/models/wav"}},
+		{"internal/runner", "it knows the contracts of jobs alone", []string{"=sim", "node/step", "internal/runner", "node/agent", "node/ingest", "gpu", "gpu/device", "internal/run/submission", "internal/run/jobinput", "internal/jobs", "=internal/models", "internal/models/modelstore", "internal/models/wav"}},
 		{"sim/byzantine", "a liar is a node gone wrong", []string{"=sim", "sim/byzantine", "node", "internal/run/needs", "internal/input/explicit"}},
 		{"sim/bench", "its peers stand beside the engine, not on it", []string{"=sim", "node/step", "netsim", "sim/bench"}},
 		{"checkers", "a checker never uses the code that it judges", []string{"checkers", "=sim", "node/step", spec, "=gpu"}},
@@ -161,7 +161,7 @@ var testsMay = []row{
 	{"node/crdt", "one conformance test holds every type to its spec", []string{spec, "internal/testkit/proptest"}},
 	{"gpu/device", "the test in Chromium is too slow for every commit", []string{"internal/testkit/slow"}},
 	{"internal/models", "some tests are too slow for every commit", []string{"internal/testkit/slow"}},
-	{"sim/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/testkit/slow", "internal/live/jobs"}},
+	{"internal/runner", "some tests are too slow for every commit, and one serves models to a tab", []string{"internal/testkit/slow", "internal/live/jobs"}},
 	{"internal/jobs/agents/meaning", "its classifier is trained and measured with the real models", []string{"gpu", "internal/models", "internal/testkit/slow"}},
 	{"internal/jobs/parsers", "some tests are too slow for every commit", []string{"internal/testkit/slow"}},
 	{"internal/live", "tests compare real nodes with simulated ones", []string{"internal", "netsim", "results", "scenarios", "sim"}},
@@ -189,7 +189,6 @@ type exception struct{ path, rule, why string }
 func exceptions() []exception {
 	return []exception{
 		{"netsim/pionnet", "*", "it drives a real network stack, to check the model"},
-		{"sim/runner", "*", "devices and sandboxes are outside the world; what they return is checked"},
 		{"sim/bench", "*", "it measures"},
 		{"sim/worker_pool.go", "*", "the workers of the parallel engine: no result depends on which worker runs which task"},
 		{"sim/checker_pipeline.go", "*", "the checkers see the same events in the same order, and no event depends on them"},

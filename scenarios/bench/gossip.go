@@ -175,7 +175,7 @@ func (o *GossipOptions) strategies() []string {
 	own := scenarios.Strategies{}
 	maps.Copy(own, o.Own)
 	if o.Scenario != nil {
-		maps.Copy(own, spec.ExtensionsOf(o.Scenario).Strategies)
+		maps.Copy(own, o.Scenario.Extensions().Strategies)
 	}
 	names := []string{"plumtree", "gossipsub", "flood"}
 	for _, name := range names {

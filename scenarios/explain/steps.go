@@ -5,12 +5,13 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
 // isScripted reports whether a checker's name is that of a scenario's steps or assertions.
-func isScripted(checker string) bool { return slices.Contains(script.Checkers(), checker) }
+func isScripted(checker string) bool { return slices.Contains(results.ScriptCheckers(), checker) }
 
 // replaceRequest adds the line of a scripted step, in place of any for the request that the step made.
 func (w *storyBuilder) replaceRequest(l Line, do string) {

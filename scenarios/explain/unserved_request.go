@@ -7,7 +7,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 
 // outcomeOf reports whether a reply ends its request, and whether it is a failure. A remote read that gives up shows that
@@ -30,7 +29,7 @@ func (c *clientRequest) outcomeOf(r *step.Reply) (ends, fails bool) {
 // Otherwise it returns nil.
 func (s *subject) findUnserved(t *trace) *clientRequest {
 	r := t.request(s.requestHost, s.request)
-	isStep := s.checker == script.StepsChecker
+	isStep := s.checker == results.StepsChecker
 	switch {
 	case r == nil, s.slowWrite != nil, s.slowest != nil, s.awaitsOperation():
 		return nil

@@ -18,7 +18,7 @@ const unverifiedResults = "compute/byzantine-vouchers"
 func (x *explainer) findWrongResult(v *results.Verdict) (*results.Verdict, error) {
 	violation := v.FirstViolation()
 	countsWrongResults := func(a scenarios.Assertion) bool {
-		isViolated := violation.Property == script.AssertionsChecker+"/"+a.Name
+		isViolated := violation.Property == results.AssertionsChecker+"/"+a.Name
 		return isViolated && strings.HasPrefix(strings.TrimPrefix(a.Metric, "compute/"), "wrong ")
 	}
 	if violation.Gap < 0 || !slices.ContainsFunc(script.Named(x.plan.Scenario.Assert), countsWrongResults) {

@@ -62,7 +62,7 @@ func withFewerBuilds(p *scenarios.PlanFile) (list []*scenarios.PlanFile) {
 
 // withoutPins removes from a plan the hashes of those of the builds that neither a group nor --against names any more.
 func withoutPins(p *scenarios.PlanFile, builds ...string) *scenarios.PlanFile {
-	pins := maps.Clone(spec.PinnedBuilds(&p.Scenario))
+	pins := maps.Clone(p.Scenario.PinnedBuilds())
 	for _, name := range builds {
 		runs := func(g scenarios.Group) bool { return slices.Contains(spec.Builds(&p.Scenario, g), name) }
 		if name != p.Settings.Against && !slices.ContainsFunc(p.Scenario.Groups, runs) {

@@ -25,7 +25,7 @@ type Lines struct {
 // TextOf returns the text of a scenario.
 func TextOf(s scenarios.Scenario) (BaseText, error) {
 	text, err := s.YAML()
-	b := BaseText{YAML: string(text), Extensions: spec.ExtensionsOf(&s)}
+	b := BaseText{YAML: string(text), Extensions: s.Extensions()}
 	for _, step := range s.Steps {
 		b.Lines.Steps = append(b.Lines.Steps, step.Line)
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/generate"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // DirectedSearch bounds Director.Search. The choice of runs depends only on the director's options, the change, the corpus and Ahead.
@@ -146,7 +145,7 @@ func (d *Director) plan(t *directedTrial) error {
 		return err
 	}
 	if _, isChosen := d.o.Set[conformance.Key]; !isChosen && d.o.version() >= generate.FocusedVersion {
-		spec.WarnByDefault(&p.Scenario)
+		p.Scenario.WarnByDefault()
 	}
 	t.Plan, err = p.Bytes()
 	return err

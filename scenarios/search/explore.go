@@ -15,7 +15,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -169,7 +168,7 @@ func (o *Exploring) chooseHosts(p *scenarios.PlanFile) error {
 // forAnyFault returns a plan without the expectations that hold only for its own faults.
 func forAnyFault(p *scenarios.PlanFile) *scenarios.PlanFile {
 	q := *p
-	q.Settings.Set = spec.ForVariation(&p.Scenario, p.Settings.Set)
+	q.Settings.Set = p.Scenario.ForVariation(p.Settings.Set)
 	q.Scenario.Durable = noShare
 	q.Scenario.DurableWhy = "the fault that explore adds may restart the author of most writes"
 	q.Plan.Scripts = slices.Clone(p.Plan.Scripts)

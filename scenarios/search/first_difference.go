@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/firstdiff"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 )

@@ -15,8 +15,8 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/input/bounded"
 	"github.com/lifegraph-os/lgos-sim/internal/input/folder"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 
 // What may catch a mutant besides a checker.
@@ -196,7 +196,7 @@ func (m *Mutant) ownScenario() bool {
 
 // caughtByScript reports whether the steps or the assertions of the mutant's scenario must catch it.
 func (m *Mutant) caughtByScript() bool {
-	if m.CaughtBy != script.StepsChecker && m.CaughtBy != script.AssertionsChecker {
+	if m.CaughtBy != results.StepsChecker && m.CaughtBy != results.AssertionsChecker {
 		return false
 	}
 	builtIn, _ := scenarios.Find(m.Scenario)

@@ -4,9 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
+	"github.com/lifegraph-os/lgos-sim/internal/run/shrunk"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 )
 
 // NotViolated returns those of the properties that the predecessor violates in no run of a plan. Another node sends

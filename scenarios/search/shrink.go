@@ -9,10 +9,10 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/shrunk"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 )
 
 // ErrNotFailing means that a run cannot be shrunk: it does not fail, or not as it was recorded.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
@@ -80,7 +81,7 @@ func undisturbed(p *scenarios.PlanFile, list ...disturbance) *scenarios.PlanFile
 func (s *shrinker) pinBound() {
 	assertions := script.Named(s.cur.Scenario.Assert)
 	i := slices.IndexFunc(assertions, func(a scenarios.Assertion) bool {
-		return a.Metric != "" && script.AssertionsChecker+"/"+a.Name == s.kind.Reason
+		return a.Metric != "" && results.AssertionsChecker+"/"+a.Name == s.kind.Reason
 	})
 	if i < 0 || countsEffectsOfFault(assertions[i], s.cur) {
 		return

@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -30,7 +29,7 @@ func (k Kind) String() string {
 }
 
 // Scripted reports whether the failure is that of a step or an assertion, and so belongs to one scenario.
-func (k Kind) Scripted() bool { return slices.Contains(script.Checkers(), k.Checker) }
+func (k Kind) Scripted() bool { return slices.Contains(results.ScriptCheckers(), k.Checker) }
 
 // KindOf returns the kind of a checker's failure from the id of the property, or from a Why that starts with it. Any
 // other text gives the kind of the checker as a whole. Where there is a record, use Failures.

@@ -1,8 +1,8 @@
 package search
 
 import (
+	"github.com/lifegraph-os/lgos-sim/internal/run/shrunk"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
 )
 
 // This file measures how much a failure depends on the network seed. A plan that fails only with its own timing may pass after any

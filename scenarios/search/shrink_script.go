@@ -13,14 +13,14 @@ import (
 // about: a count is wrong once nothing is sent. This file keeps shrinking from doing that.
 
 // scripted reports whether the preserved failure is that of a step or an assertion.
-func (s *shrinker) scripted() bool { return slices.Contains(script.Checkers(), s.kind.Checker) }
+func (s *shrinker) scripted() bool { return slices.Contains(results.ScriptCheckers(), s.kind.Checker) }
 
 // withoutOtherExpectations removes the assertions that are not the preserved failure. If that is no step or assertion,
 // the steps also lose their expected replies, so that the shrunk plan passes once its bug is fixed.
 func (s *shrinker) withoutOtherExpectations(p *scenarios.PlanFile) *scenarios.PlanFile {
 	q := *p
 	q.Scenario.Assert = slices.DeleteFunc(script.Named(p.Scenario.Assert), func(a scenarios.Assertion) bool {
-		return script.AssertionsChecker+"/"+a.Name != s.kind.Reason
+		return results.AssertionsChecker+"/"+a.Name != s.kind.Reason
 	})
 	q.Plan.Scripts = slices.Clone(p.Plan.Scripts)
 	for i, sc := range q.Plan.Scripts {
@@ -106,7 +106,7 @@ func (s *shrinker) sameScriptFailure(r *results.Record) bool {
 
 // failedSteps returns the properties of the steps that were not answered as expected.
 func failedSteps(r *results.Record) (ids []string) {
-	v, _ := r.Verdict(script.StepsChecker)
+	v, _ := r.Verdict(results.StepsChecker)
 	for _, x := range v.Violations {
 		ids = append(ids, x.Property)
 	}

@@ -220,7 +220,7 @@ func (w *storyWriter) read(d draft) (scenarios.Scenario, error) {
 		return scenarios.Scenario{}, err
 	}
 	if len(text) <= spec.MaxFile {
-		return scenarios.ParseWith("story.yaml", text, spec.ExtensionsOf(&d.scenario))
+		return scenarios.ParseWith("story.yaml", text, d.scenario.Extensions())
 	}
 	steps := d.scenario.Steps
 	if len(steps) == 1 {
@@ -269,7 +269,7 @@ func (w *storyWriter) failure(r *results.Record) (Kind, bool) {
 		return w.kind, false
 	}
 	for _, k := range Failures(r) {
-		if k == w.kind || k.Checker == script.StepsChecker && w.kind.Checker == k.Checker {
+		if k == w.kind || k.Checker == results.StepsChecker && w.kind.Checker == k.Checker {
 			return k, true
 		}
 	}

@@ -83,7 +83,7 @@ func (w *storyWriter) assertHistory(s *scenarios.Scenario, t *loggedTranscript, 
 	}
 	t.Require(read.Request, wrongReadName)
 	s.Assert, s.Promises = append(read.presumed, a), nil
-	w.kind = Kind{script.AssertionsChecker, script.AssertionsChecker + "/" + name}
+	w.kind = Kind{results.AssertionsChecker, results.AssertionsChecker + "/" + name}
 	return nil
 }
 
@@ -245,7 +245,7 @@ func (w *storyWriter) isPresumed(step scenarios.Step) bool {
 
 // presumptionsHold reports whether no step or assertion of a run fails, other than the one that stands for the violation.
 func (w *storyWriter) presumptionsHold(r *results.Record) bool {
-	for _, checker := range script.Checkers() {
+	for _, checker := range results.ScriptCheckers() {
 		v, _ := r.Verdict(checker)
 		for _, x := range v.Violations {
 			if x.Property != w.kind.Reason && !w.wrongReply.is(x) {

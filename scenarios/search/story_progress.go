@@ -9,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 
 // A violation of history/progress needs no assertion: its request becomes a step that expects a reply.
@@ -45,7 +44,7 @@ func (w *storyWriter) expectProgress(s *scenarios.Scenario, t *loggedTranscript,
 		t.Require(all[earlier].Request, "")
 	}
 	s.Assert, s.Promises = nil, nil
-	w.kind = Kind{Checker: script.StepsChecker}
+	w.kind = Kind{Checker: results.StepsChecker}
 	return nil
 }
 

@@ -90,7 +90,7 @@ func (w *storyWriter) waiveIdleAfter(n int) {
 func (w *storyWriter) allowFailedSteps(p *scenarios.PlanFile, r *results.Record) {
 	failed := failedSteps(r)
 	for i, planned := range script.StepsOf(&p.Plan) {
-		if slices.Contains(failed, script.StepsChecker+"/"+planned.Label) {
+		if slices.Contains(failed, results.StepsChecker+"/"+planned.Label) {
 			w.cur.scenario.Steps[i].Reply = []string{script.AnyReply}
 		}
 	}

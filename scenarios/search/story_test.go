@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -102,7 +101,7 @@ func TestTranscribedStepsSucceed(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", work, err)
 		}
-		v, _ := r.Verdict(script.StepsChecker)
+		v, _ := r.Verdict(results.StepsChecker)
 		lost := 0
 		for _, x := range v.Violations {
 			if x.Got == "no request" || x.Got == "the denial not-found" || x.Got == "the denial invalid" {

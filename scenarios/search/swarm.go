@@ -134,7 +134,7 @@ func (w *Swarm) make(r Recipe) (s scenarios.Scenario, set scenarios.Settings, v 
 		generate.RelaxDurability(&s)
 	}
 	if !v.asWritten() {
-		set.Set = spec.ForVariation(&s, set.Set)
+		set.Set = s.ForVariation(set.Set)
 	}
 	w.Against.Apply(&s, &set)
 	asGenerated := len(r) == 1 && set.Nodes == s.Nodes && set.Against == ""

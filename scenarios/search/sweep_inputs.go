@@ -8,7 +8,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // inputs identifies what the runs of one scenario depend on, apart from this binary and the sweep's options.
@@ -26,7 +25,7 @@ func (w *Swarm) inputsOf(r Recipe) (inputs, error) {
 		return inputs{}, err
 	case scenarios.IsExternal(s): // a hash of the command's files would miss their imports
 		return inputs{}, fmt.Errorf("the external nodes of %s may depend on any file", s.Name)
-	case !spec.ExtensionsOf(&s).IsEmpty(): // the hash of the binary misses what their functions capture
+	case !s.Extensions().IsEmpty(): // the hash of the binary misses what their functions capture
 		return inputs{}, fmt.Errorf("no hash pins the parameters of the extensions of %s", s.Name)
 	case s.Embedding != nil:
 		return inputs{}, fmt.Errorf("no hash pins the embedding model of %s", s.Name)
@@ -44,7 +43,7 @@ func (w *Swarm) inputsOf(r Recipe) (inputs, error) {
 			return inputs{}, fmt.Errorf("%s reads %s only while it runs", s.Name, file)
 		}
 	}
-	return inputs{text, plan.Data, spec.PinnedBuilds(&plan.Scenario)}, nil
+	return inputs{text, plan.Data, plan.Scenario.PinnedBuilds()}, nil
 }
 
 // readInputs returns the inputs of each base scenario. Generated scenarios read only the files that a setting names, so one

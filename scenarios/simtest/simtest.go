@@ -102,7 +102,7 @@ func (r *runner) load(scenario any) (err error) {
 		}
 	}
 	r.scenario = spec.Extend(r.scenario, r.Extensions)
-	r.Extensions = spec.ExtensionsOf(&r.scenario)
+	r.Extensions = r.scenario.Extensions()
 	return err
 }
 

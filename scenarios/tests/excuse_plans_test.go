@@ -13,7 +13,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	. "github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // excusePlansDir has a folder for each checker of checkersWithExcusePlans, with a plan or a scenario NAME.yaml for each excuse.
@@ -89,7 +88,7 @@ func TestPlansNeedTheirExcuses(t *testing.T) {
 func needsExcuse(t *testing.T, p storedPlan, id string) bool {
 	p.plan.Scenario.NoExcuse = nil
 	excused := p
-	spec.WarnByDefault(&excused.plan.Scenario)
+	excused.plan.Scenario.WarnByDefault()
 	o := excused.run(t)
 	if g := o.Record.Grade(); g.Outcome == results.Fail {
 		t.Fatalf("it fails with all excuses: %s\nFix the node, or keep this run in %s as an open fault. To repeat it: %s",

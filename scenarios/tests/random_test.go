@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	. "github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // plansDir holds the regression cases.
@@ -125,7 +124,7 @@ func runPlans(t *testing.T, folder string) (events uint64) {
 			if testing.Short() && slices.Contains(costliestPlans, filepath.Base(file)) {
 				t.Skip("-short: make test-all and ci run this plan")
 			}
-			spec.WarnByDefault(&p.Scenario)
+			p.Scenario.WarnByDefault()
 			o, err := p.Run(Settings{})
 			if err != nil {
 				t.Fatal(err)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // TestRegressionPlansAtOtherSeeds checks that no regression plan passes only by its stored network seed, which TestKeptPlans and
@@ -17,7 +16,7 @@ func TestRegressionPlansAtOtherSeeds(t *testing.T) {
 	for _, file := range slices.Concat(plansIn(t, plansDir), plansIn(t, "testdata/slow-plans")) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			stored := readStoredPlan(t, file)
-			spec.WarnByDefault(&stored.plan.Scenario)
+			stored.plan.Scenario.WarnByDefault()
 			for p := range stored.atNetworkSeeds(seedsToPass) {
 				if p.networkSeed == 0 {
 					continue

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
-	"github.com/lifegraph-os/lgos-sim/sim/runner"
+	"github.com/lifegraph-os/lgos-sim/internal/runner"
 )
 
 var update = flag.Bool("update", false, "rewrite node/browser/jobs/abilities.json")

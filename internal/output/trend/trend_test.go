@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 )
 
 // saveBaseline writes ten rounds of a time, and a count. The day orders the measurements.

@@ -8,13 +8,13 @@ import (
 	"path/filepath"
 	"reflect"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci"
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
 	"github.com/lifegraph-os/lgos-sim/internal/text/filename"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search/ci"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

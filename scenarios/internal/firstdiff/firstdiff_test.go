@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
 	"github.com/lifegraph-os/lgos-sim/internal/source/change"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/probed"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -63,7 +63,7 @@ func (x *draft) scenario() spec.Scenario {
 	}
 	s.Groups[1].Count = 0 // the people take the remaining hosts
 	if x.Version >= FocusedVersion {
-		spec.WarnByDefault(&s)
+		s.WarnByDefault()
 	}
 	RelaxDurability(&s)
 	for _, name := range checkerNames() {

@@ -3,8 +3,8 @@ package probed
 import (
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

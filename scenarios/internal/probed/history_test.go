@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 

@@ -9,10 +9,10 @@ import (
 	"io"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
 	"github.com/lifegraph-os/lgos-sim/internal/source/change/probe"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 )
 
 // ChildPackage is the main package that calls Serve, relative to the module.

@@ -35,7 +35,7 @@ type assertion struct {
 func (r *Run) newAssertion(a Assertion, steps []Step, end time.Duration) (*assertion, error) {
 	a.Step = strings.TrimPrefix(a.Step, "$")
 	x := &assertion{Assertion: a, next: endOfRun}
-	x.property = results.Property{ID: AssertionsChecker + "/" + a.Name, Class: results.Liveness}
+	x.property = results.Property{ID: results.AssertionsChecker + "/" + a.Name, Class: results.Liveness}
 	x.window, _ = windowOf(&a, steps)
 	if x.from > end && x.from != endOfRun {
 		key := once

@@ -59,15 +59,6 @@ type Assertion struct {
 	Line int `yaml:"line,omitempty"` // its line in the scenario's file, which is filled in when the file is read
 }
 
-// The names of the two verdicts.
-const (
-	StepsChecker      = "steps"
-	AssertionsChecker = "assertions"
-)
-
-// Checkers returns the names of the verdicts that steps and assertions get.
-func Checkers() []string { return []string{StepsChecker, AssertionsChecker} }
-
 // Limits of a scenario.
 const (
 	MaxSteps      = 1000

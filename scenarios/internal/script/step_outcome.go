@@ -61,7 +61,7 @@ func (r *Run) stepOutcome(c *client, end results.Seconds, cut bool, v sim.View) 
 	}
 	host := &r.env.Hosts[c.Host-1]
 	o.property = results.Property{
-		ID: StepsChecker + "/" + c.Label, Class: results.Safety,
+		ID: results.StepsChecker + "/" + c.Label, Class: results.Safety,
 		Statement: fmt.Sprintf("%s by %v at %v: expected %s.", c.Request(), host, c.At, want),
 	}
 	met := r.meetsAny(c)

@@ -68,10 +68,10 @@ func (r *Run) Verdicts(record *results.Record, measures []delays.Measure, v sim.
 		}
 	}
 	if len(steps) > 0 {
-		verdicts = append(verdicts, verdict(StepsChecker, steps, cut, "step", "answered as expected"))
+		verdicts = append(verdicts, verdict(results.StepsChecker, steps, cut, "step", "answered as expected"))
 	}
 	if len(assertions) > 0 {
-		onAssertions := verdict(AssertionsChecker, assertions, cut, "assertion", "held")
+		onAssertions := verdict(results.AssertionsChecker, assertions, cut, "assertion", "held")
 		onAssertions.Metrics = values
 		verdicts = append(verdicts, onAssertions)
 	}

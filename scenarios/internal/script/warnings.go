@@ -8,6 +8,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
 	"github.com/lifegraph-os/lgos-sim/node/graph"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
 
@@ -214,7 +215,7 @@ func (r *Run) Warnings(cut bool, v sim.View) (list []string) {
 		}
 	}
 	for _, c := range r.clients {
-		add(StepsChecker+"/"+c.Label, termsIn(r.env, c.With))
+		add(results.StepsChecker+"/"+c.Label, termsIn(r.env, c.With))
 	}
 	for _, a := range r.assertions {
 		add(a.property.ID, a.terms(r.env))

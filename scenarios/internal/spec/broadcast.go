@@ -75,7 +75,7 @@ func builtinStrategies(n Node) Strategies {
 func BroadcastPolicy(s *Scenario, custom Strategies) (gossip.Policy, error) {
 	n := s.Node
 	all := builtinStrategies(n)
-	maps.Copy(all, ExtensionsOf(s).Strategies)
+	maps.Copy(all, s.Extensions().Strategies)
 	maps.Copy(all, custom)
 	f := BroadcastFigures(n)
 	p := gossip.Policy{Strategy: all[f.Strategy], Timeout: f.Timeout, Batch: f.Batch}

@@ -129,7 +129,7 @@ func checkBuilds(at string, g *Group) error {
 }
 
 // PinnedBuilds returns the SHA-256 of each compiled build, by name, for the scenario of a plan.
-func PinnedBuilds(s *Scenario) map[string]string { return s.pinnedBuilds }
+func (s *Scenario) PinnedBuilds() map[string]string { return s.pinnedBuilds }
 
 // WithPinnedBuilds returns a scenario that runs only with the builds that have these hashes.
 func WithPinnedBuilds(s Scenario, pins map[string]string) Scenario {

@@ -27,7 +27,7 @@ func setEnforce(s *Scenario, v string) (err error) {
 
 // WarnByDefault makes conformance violations warnings, unless the scenario says which rules it enforces. That suits generated runs
 // and the repository's regression plans: they test the promises, and were not written to exercise a mechanism.
-func WarnByDefault(s *Scenario) {
+func (s *Scenario) WarnByDefault() {
 	if len(s.Enforce) == 0 {
 		s.Enforce = []string{conformance.None}
 	}

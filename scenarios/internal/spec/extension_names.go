@@ -108,7 +108,7 @@ func Extend(s Scenario, added Extensions) Scenario {
 	if added.IsEmpty() {
 		return s
 	}
-	old := ExtensionsOf(&s)
+	old := s.Extensions()
 	x := Extensions{
 		Checkers:   merged(old.Checkers, added.Checkers),
 		Workloads:  merged(old.Workloads, added.Workloads),
@@ -124,7 +124,7 @@ func Extend(s Scenario, added Extensions) Scenario {
 
 // NeededExtensions returns the names of the extensions without which a plan cannot be read, or would run differently.
 func NeededExtensions(s *Scenario, set map[string]string, plan *sim.Plan) []string {
-	x := ExtensionsOf(s)
+	x := s.Extensions()
 	if x.IsEmpty() {
 		return nil
 	}

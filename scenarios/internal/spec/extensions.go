@@ -14,7 +14,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -66,8 +66,8 @@ func (s Scenario) With(x Extensions) Scenario {
 	return s
 }
 
-// ExtensionsOf returns a scenario's extensions.
-func ExtensionsOf(s *Scenario) Extensions {
+// Extensions returns a scenario's extensions.
+func (s *Scenario) Extensions() Extensions {
 	if s.extensions == nil {
 		return Extensions{}
 	}
@@ -90,7 +90,7 @@ func CheckExtensions(x Extensions) error {
 		v := reflect.ValueOf(spec)
 		return v.Kind() == reflect.Pointer && v.Elem().Kind() == reflect.Struct
 	}
-	names, workloads, faults := append(slices.Clone(builtinCheckers()), script.Checkers()...), workload.Kinds(), fault.Kinds()
+	names, workloads, faults := append(slices.Clone(builtinCheckers()), results.ScriptCheckers()...), workload.Kinds(), fault.Kinds()
 	for i, c := range x.Checkers {
 		if claim(&names, "Checkers", i, c.Name); c.New == nil {
 			errs = append(errs, fmt.Errorf("scenarios.Extensions.Checkers[%d]: set New", i))
@@ -166,7 +166,7 @@ func UnionsWith(x Extensions) yamlfile.Unions {
 
 // CheckerNames returns the names of the built-in checkers and of the scenario's extensions.
 func CheckerNames(s *Scenario) []string {
-	names := append(slices.Clone(builtinCheckers()), script.Checkers()...)
+	names := append(slices.Clone(builtinCheckers()), results.ScriptCheckers()...)
 	for _, c := range ExtensionsOf(s).Checkers {
 		names = append(names, c.Name)
 	}

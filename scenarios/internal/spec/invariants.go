@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 
@@ -56,7 +57,7 @@ func VariableClaims(s *Scenario) (c Claims) {
 // ExpectsFailedClaim reports whether the scenario expects a step or an assertion to fail.
 func ExpectsFailedClaim(s *Scenario) bool {
 	return slices.ContainsFunc(s.Expect, func(e string) bool {
-		return slices.Contains(script.Checkers(), strings.TrimPrefix(e, "fail "))
+		return slices.Contains(results.ScriptCheckers(), strings.TrimPrefix(e, "fail "))
 	})
 }
 
@@ -64,7 +65,7 @@ func ExpectsFailedClaim(s *Scenario) bool {
 const GeneratedAbout = "A randomly generated scenario."
 
 // ForVariation returns the overrides for a run that varies the scenario. It keeps a value of ChecksKey that set has.
-func ForVariation(s *Scenario, set map[string]string) map[string]string {
+func (s *Scenario) ForVariation(set map[string]string) map[string]string {
 	if VariableClaims(s).IsZero() {
 		return set
 	}

@@ -65,3 +65,6 @@ func withoutLines(s Scenario) Scenario {
 	}
 	return s
 }
+
+// NamedAssertions returns the scenario's assertions, each with the name of its property.
+func (s *Scenario) NamedAssertions() []script.Assertion { return script.Named(s.Assert) }

@@ -10,12 +10,11 @@ import (
 	"strings"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
+	"github.com/lifegraph-os/lgos-sim/internal/run/shrunk"
 	"github.com/lifegraph-os/lgos-sim/internal/wasmnode"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/shrunk"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -147,7 +146,7 @@ func (r *runner) checkNothingOfCommit(run failedRun, whole *scenarios.PlanFile) 
 	if scenarios.IsExternal(whole.Scenario) {
 		return errors.New("the base would run the same external programs")
 	}
-	for _, build := range slices.Sorted(maps.Keys(spec.PinnedBuilds(&whole.Scenario))) {
+	for _, build := range slices.Sorted(maps.Keys(whole.Scenario.PinnedBuilds())) {
 		if wasmnode.Released(build) == nil && build != r.Against.Build {
 			return fmt.Errorf("the base would run the same node build %s", build)
 		}

@@ -226,7 +226,7 @@ func TestIdleSeeds(t *testing.T) {
 func TestModelOfOwnAgent(t *testing.T) {
 	t.Setenv(modelstore.FolderVariable, t.TempDir())
 	t.Setenv("HF_HUB_OFFLINE", "1")
-	packed, err := os.ReadFile("../../../internal/jobs/agents/search.wasm.gz")
+	packed, err := os.ReadFile("../jobs/agents/search.wasm.gz")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/measure/gate"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 const (
@@ -157,7 +156,7 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, from, to int) ([
 		}
 	}
 	if b.nodes != b.Scenario.Nodes {
-		set.Set = spec.ForVariation(&b.Scenario, set.Set)
+		set.Set = b.Scenario.ForVariation(set.Set)
 	}
 	if b.nodes > SmallNodes { // the limit is meant for small runs
 		set.Limits.MaxEvents = 0

@@ -1,6 +1,6 @@
 // Package ham is a negative control: a register that resolves conflicts by GUN's rule (HAM), which trusts the writers'
 // wall clocks. It runs on simulated hosts through the same trials as a register on whole LGOS nodes, to show that the
-// properties of checkers/lastwriter distinguish the two. It is not part of a node. It lives under scenarios because a
+// properties of scenarios/internal/ham/lastwriter distinguish the two. It is not part of a node. It lives under scenarios because a
 // trial needs the simulator, the checker and the node, and code under test may not import from here.
 package ham
 

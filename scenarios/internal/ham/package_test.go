@@ -24,7 +24,7 @@ type outcome struct {
 // script runs a script of testdata with the real package under Node.
 func script(t *testing.T, name string, args ...string) *exec.Cmd {
 	t.Helper()
-	library, err := filepath.Abs("../../third_party/gun")
+	library, err := filepath.Abs("../../../third_party/gun")
 	if err != nil {
 		t.Fatal(err)
 	}

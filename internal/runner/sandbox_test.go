@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
+	"github.com/lifegraph-os/lgos-sim/internal/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
 )
 
 var compiler, interpreter = sync.OnceValue(sandbox.NewEngine), sync.OnceValue(sandbox.NewInterpreter)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -114,13 +113,13 @@ func (run *Trial) skipLeftOut(cases []results.Case, class string) []results.Case
 	for i, c := range cases {
 		v, _ := run.Record.Verdict(c.Name)
 		waived := v.Outcome == results.Vacuous && c.Outcome == results.Pass
-		if waived && slices.Contains(script.Checkers(), c.Name) {
+		if waived && slices.Contains(results.ScriptCheckers(), c.Name) {
 			cases[i].Outcome, cases[i].Known = results.Vacuous, why
 		}
 	}
-	for _, a := range script.Named(run.source.Scenario.Assert) {
+	for _, a := range run.source.Scenario.NamedAssertions() {
 		if !a.Invariant {
-			name := script.AssertionsChecker + "/" + a.Name
+			name := results.AssertionsChecker + "/" + a.Name
 			cases = append(cases, results.Case{Class: class, Name: name, Outcome: results.Vacuous, Known: why})
 		}
 	}

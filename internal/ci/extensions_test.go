@@ -11,7 +11,7 @@ import (
 )
 
 func TestAFindingKeepsItsExtensions(t *testing.T) {
-	const file = "../../simtest/testdata/user/notes.yaml"
+	const file = "../../scenarios/simtest/testdata/user/notes.yaml"
 	s, err := scenarios.LoadWith(file, user.Extensions(1))
 	if err != nil {
 		t.Fatal(err)

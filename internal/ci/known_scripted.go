@@ -2,7 +2,6 @@ package ci
 
 import (
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 )
 
 // scriptedProperties returns the properties of the steps or the assertions of the scenarios and regression plans with a name.
@@ -16,7 +15,7 @@ func (o *Options) scriptedProperties(name, checker string) (ids []string, known 
 		if err != nil {
 			return nil, false
 		}
-		ids, known = append(ids, propertiesOfScript(plan, checker)...), true
+		ids, known = append(ids, plan.ScriptProperties(checker)...), true
 	}
 	for _, p := range o.Plans {
 		if planName(p.File) != name {
@@ -29,17 +28,4 @@ func (o *Options) scriptedProperties(name, checker string) (ids []string, known 
 		ids, known = append(ids, propertiesOfScript(plan, checker)...), true
 	}
 	return ids, known
-}
-
-func propertiesOfScript(p *scenarios.PlanFile, checker string) (ids []string) {
-	if checker == script.StepsChecker {
-		for _, step := range script.StepsOf(&p.Plan) {
-			ids = append(ids, checker+"/"+step.Label)
-		}
-		return ids
-	}
-	for _, a := range script.Named(p.Scenario.Assert) {
-		ids = append(ids, checker+"/"+a.Name)
-	}
-	return ids
 }

@@ -21,7 +21,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/source/gotest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -225,7 +224,7 @@ func planName(file string) string { return folder.YAML.Stem(file) }
 
 // Judges lists the checker names that a known failure may use, including those for failures of the run itself.
 func Judges() []string {
-	return append(search.Judges(), script.StepsChecker, script.AssertionsChecker, search.Ledger, search.Panic, search.Crash, "determinism", "run")
+	return append(search.Judges(), results.StepsChecker, results.AssertionsChecker, search.Ledger, search.Panic, search.Crash, "determinism", "run")
 }
 
 var hexadecimal = regexp.MustCompile(`^[0-9a-f]{7,64}$`)

@@ -21,12 +21,12 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/samples"
+	"github.com/lifegraph-os/lgos-sim/internal/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/agent/guest"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
 )
 
 // TestTab runs each kind of job but those of pretrained models through node/browser/jobs in Chromium, and compares it with the native runner.

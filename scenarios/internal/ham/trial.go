@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/lastwriter"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/ham/lastwriter"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )

@@ -20,7 +20,7 @@ import (
 func TestChanges(t *testing.T) {
 	slow.Skip(t)
 	binary := filepath.Join(t.TempDir(), "before")
-	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), binary); err != nil {
+	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), binary); err != nil {
 		t.Fatal(err)
 	}
 	roles, _ := scenarios.Find("roles-change")

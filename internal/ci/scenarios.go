@@ -9,7 +9,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -267,7 +266,7 @@ func (r *runner) runScenario(src *Source, set scenarios.Settings) (Trial, error)
 	run := Trial{Name: fmt.Sprintf("%s@%d", s.Name, set.Seed), Scenario: s.Name, Seed: set.Seed, source: src, nodes: set.Nodes}
 	run.written = r.runsAsWritten(src)
 	if set.Nodes != s.Nodes || set.Set["trace"] != "" {
-		set.Set = spec.ForVariation(&s, set.Set)
+		set.Set = s.ForVariation(set.Set)
 	}
 	run.leftOut.Add(&s, set)
 	err := r.runOne(&run, func(limits scenarios.Settings) (*scenarios.Outcome, error) {

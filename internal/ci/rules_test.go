@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
+	"github.com/lifegraph-os/lgos-sim/internal/run/earlier"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/earlier"
 )
 
 const promptStart = "compute/prompt-start"
@@ -20,7 +20,7 @@ func departingPlan(t *testing.T, enforce ...string) Plan {
 	if conformance.WhyWaived(promptStart) != "" {
 		t.Skip("this build waives " + promptStart)
 	}
-	s, err := scenarios.Load("../../testdata/excuses/compute/unwilling.yaml")
+	s, err := scenarios.Load("../../scenarios/testdata/excuses/compute/unwilling.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,8 +7,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
+	"github.com/lifegraph-os/lgos-sim/internal/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
-	"github.com/lifegraph-os/lgos-sim/sim/runner/internal/hostile"
 )
 
 // Agents returns the SHA-256 of each agent that has a name: the built-in ones, and those named "hostile/…", which try

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/checkers/lastwriter"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
+	"github.com/lifegraph-os/lgos-sim/scenarios/internal/ham/lastwriter"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )

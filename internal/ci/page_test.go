@@ -25,7 +25,7 @@ func pageOf(t *testing.T, r *Report) string {
 // TestPageOfAPass compares what the page says was excused and never checked with the records of the same runs.
 func TestPageOfAPass(t *testing.T) {
 	const id = "policy/device-key-lost"
-	text, err := os.ReadFile("../../testdata/excuses/" + id + ".yaml")
+	text, err := os.ReadFile("../../scenarios/testdata/excuses/" + id + ".yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

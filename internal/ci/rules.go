@@ -10,7 +10,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 )
 
 // This file chooses the conformance rules that fail ci's runs, and reports the violations of the others.
@@ -46,7 +45,7 @@ func (o *Options) chooseRules(p Plan, file *scenarios.PlanFile) (command string)
 		file.Settings.Set[conformance.Key] = o.Enforce
 		return conformance.Enforcing(command, o.Enforce)
 	case p.isBuiltIn() && len(file.Scenario.Enforce) == 0:
-		spec.WarnByDefault(&file.Scenario)
+		file.Scenario.WarnByDefault()
 		return conformance.Enforcing(command, conformance.None)
 	}
 	return command

@@ -250,7 +250,7 @@ func TestGreen(t *testing.T) {
 	if o.Plans, err = ReadPlans(""); err != nil || len(o.Plans) == 0 {
 		t.Fatalf("%d kept plans, %v", len(o.Plans), err)
 	}
-	if onDisk, err := ReadPlans(filepath.Join("..", "..", "testdata", "plans")); err != nil || len(onDisk) != len(o.Plans) {
+	if onDisk, err := ReadPlans(filepath.Join("..", "..", "scenarios", "testdata", "plans")); err != nil || len(onDisk) != len(o.Plans) {
 		t.Errorf("%d plans on the disk, %d in the build, %v", len(onDisk), len(o.Plans), err)
 	}
 	o.Plans = o.Plans[:2] // TestKeptPlans runs them all

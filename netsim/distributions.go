@@ -14,17 +14,6 @@ func Unit(r *rand.Rand) float64 { return unit(r.Uint64()) }
 
 func unit(bits64 uint64) float64 { return (float64(bits64>>12) + 0.5) / (1 << 52) }
 
-// Exponential samples the exponential distribution with the given mean.
-func Exponential(r *rand.Rand, mean float64) float64 { return float64(-mean * Log(Unit(r))) }
-
-// Normal samples the standard normal distribution.
-func Normal(r *rand.Rand) float64 { return NormalQuantile(Unit(r)) }
-
-// Lognormal samples a value whose logarithm is normal, with mean Log(median) and standard deviation sigma.
-func Lognormal(r *rand.Rand, median, sigma float64) float64 {
-	return float64(median * Exp(float64(sigma*Normal(r))))
-}
-
 // Weibull samples scale·(-ln u)^(1/shape). Measured peer session lengths have a shape of 0.55-0.67 (RESEARCH §8).
 func Weibull(r *rand.Rand, scale, shape float64) float64 {
 	return float64(scale * Pow(-Log(Unit(r)), 1/shape))

@@ -35,15 +35,9 @@ func (n *Network) SegmentsTime(h HostID, size int) time.Duration {
 
 func segmentsOf(size int) int { return max(1, (size+SegmentBytes-1)/SegmentBytes) }
 
-// ArriveSegments is Arrive for a message that travelled as segments. now is when its last segment has passed a downlink
-// that carries nothing else, so the result is later only if other traffic competes. The acknowledgements occupy the
-// receiver's uplink.
-func (n *Network) ArriveSegments(now time.Duration, h HostID, size int) time.Duration {
-	return n.ArriveSince(now, now, h, size)
-}
-
-// ArriveSince is ArriveSegments for a message whose segments may have been further apart than the downlink needs. The first
-// reached the downlink at began.
+// ArriveSince is Arrive for a message that travelled as segments. The first reached the downlink at began. now is when the last has
+// passed a downlink that carries nothing else, so the result is later only if other traffic competes. The acknowledgements
+// occupy the receiver's uplink.
 func (n *Network) ArriveSince(began, now time.Duration, h HostID, size int) time.Duration {
 	if u := &n.uplinks[h]; u.ps != 0 {
 		if u.free <= now {

@@ -198,12 +198,6 @@ func PersonalDevices() *Pairs {
 	return &Pairs{Median: time.Duration(Exp(-1.607) / 2 * 1e9), Sigma: 1.090}
 }
 
-// PlanetLab returns the lognormal fit of round-trip times between universities, halved to one-way latency (RESEARCH §8;
-// in ln ms, mean 4.667 and sigma 0.960).
-func PlanetLab() *Pairs {
-	return &Pairs{Median: time.Duration(Exp(4.667) / 2 * 1e6), Sigma: 0.960}
-}
-
 // maxPairLatency caps the base latency sampled for a pair.
 const maxPairLatency = time.Minute
 

@@ -63,7 +63,9 @@ func TestGoldenBits(t *testing.T) {
 	r := rand.New(rand.NewPCG(2, 2))
 	for range 20_000 {
 		x := (r.Float64() - 0.5) * 200
-		for _, y := range []float64{Exp(x), Log(math.Abs(x)), Pow(math.Abs(x), 1.7), Exponential(r, 3), Normal(r), Lognormal(r, 2, 1.09), Weibull(r, 4, 0.6)} {
+		exponential, normal := float64(-3*Log(Unit(r))), NormalQuantile(Unit(r))
+		lognormal := float64(2 * Exp(float64(1.09*NormalQuantile(Unit(r)))))
+		for _, y := range []float64{Exp(x), Log(math.Abs(x)), Pow(math.Abs(x), 1.7), exponential, normal, lognormal, Weibull(r, 4, 0.6)} {
 			sum = fold(sum^math.Float64bits(y), mixLink) + 1
 		}
 	}

@@ -146,7 +146,7 @@ func TestLatencyAndJitter(t *testing.T) {
 }
 
 func TestPairsAreLognormal(t *testing.T) {
-	for _, p := range []*Pairs{PersonalDevices(), PlanetLab()} {
+	for _, p := range []*Pairs{PersonalDevices(), {Median: 53 * time.Millisecond, Sigma: 0.96}} {
 		n := network(t, Config{Seed: 5, Hosts: 600, Pairs: p})
 		var all []float64
 		for a := HostID(1); a <= 600; a++ {
@@ -348,9 +348,7 @@ func TestDrawsFollowTheirDistributions(t *testing.T) {
 		return out
 	}
 	kolmogorov(t, "unit", draws(func() float64 { return Unit(r) }), func(x float64) float64 { return min(1, max(0, x)) })
-	kolmogorov(t, "exponential", draws(func() float64 { return Exponential(r, 3) }), func(x float64) float64 { return -math.Expm1(-x / 3) })
-	kolmogorov(t, "normal", draws(func() float64 { return Normal(r) }), normalCDF)
-	kolmogorov(t, "lognormal", draws(func() float64 { return Lognormal(r, 2, 1.09) }), func(x float64) float64 { return normalCDF(math.Log(x/2) / 1.09) })
+	kolmogorov(t, "normal", draws(func() float64 { return NormalQuantile(Unit(r)) }), normalCDF)
 	kolmogorov(t, "weibull", draws(func() float64 { return Weibull(r, 4, 0.6) }), func(x float64) float64 { return -math.Expm1(-math.Pow(x/4, 0.6)) })
 	kolmogorov(t, "between", draws(func() float64 { return float64(Between(r, time.Second, 3*time.Second)) }),
 		func(x float64) float64 { return min(1, max(0, x/2e9-0.5)) })

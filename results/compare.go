@@ -146,16 +146,6 @@ func (c *Comparison) Count(w What) int {
 	return n
 }
 
-// SlowerThan lists the timing rows that are significantly slower by more than share.
-func (c *Comparison) SlowerThan(share float64) (names []string) {
-	for _, r := range c.Changes {
-		if r.What == Slower && r.Worse > share {
-			names = append(names, r.Name)
-		}
-	}
-	return names
-}
-
 // exact compares a deterministic measure.
 func (r *Change) exact(before, after *Measure) {
 	r.Was, r.Is, r.What = before.Text, after.Text, SameCount

@@ -62,9 +62,6 @@ func TestCompareTells(t *testing.T) {
 			if got := cmp.Changes[0]; got.What != c.want || got.Worse < c.worse || c.worse == 0 && got.Worse != 0 {
 				t.Errorf("%s (paired %v): %+v, want %s", c.name, paired, got, c.want)
 			}
-			if slower := cmp.SlowerThan(c.worse); (len(slower) == 1) != (c.want == Slower) || len(cmp.SlowerThan(9)) > 0 {
-				t.Errorf("%s: slower by over %v are %v", c.name, c.worse, slower)
-			}
 		}
 	}
 }

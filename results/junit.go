@@ -98,15 +98,6 @@ func SuiteOf(r *Record) Suite {
 	return s
 }
 
-// WriteJUnit writes one suite for each run.
-func WriteJUnit(w io.Writer, records []*Record) error {
-	var suites []Suite
-	for _, r := range records {
-		suites = append(suites, SuiteOf(r))
-	}
-	return WriteSuites(w, suites)
-}
-
 // WriteSuites writes suites as JUnit.
 func WriteSuites(w io.Writer, suites []Suite) error {
 	all := junitSuites{Name: "lgos-sim"}

@@ -30,16 +30,8 @@ func StyleSheet() template.CSS { return template.CSS(charts.CSS) }
 // DetailLimit is how many runs a report shows in full. With more runs it lists all, and shows those that went wrong.
 const DetailLimit = 12
 
-// WriteReport writes one self-contained page about one run or many. It loads no script, font or image.
-func WriteReport(w io.Writer, records []*Record) error {
-	var all []Result
-	for _, r := range records {
-		all = append(all, r.Result())
-	}
-	return WriteBatchReport(w, records, Decide(all...))
-}
-
-// WriteBatchReport is WriteReport for a batch whose outcome may also depend on runs that left no record.
+// WriteBatchReport writes one self-contained page about one run or many. It loads no script, font or image. The batch's outcome
+// may also depend on runs that left no record.
 func WriteBatchReport(w io.Writer, records []*Record, outcome Outcome) error {
 	t, err := template.New("report").Funcs(template.FuncMap{
 		"integer": func(n any) string {

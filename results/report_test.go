@@ -16,7 +16,11 @@ var update = flag.Bool("update", false, "write the expected files anew")
 func report(t *testing.T, records ...*Record) string {
 	t.Helper()
 	var b bytes.Buffer
-	if err := WriteReport(&b, records); err != nil {
+	var all []Result
+	for _, r := range records {
+		all = append(all, r.Result())
+	}
+	if err := WriteBatchReport(&b, records, Decide(all...)); err != nil {
 		t.Fatal(err)
 	}
 	name := fmt.Sprintf("%s-%d.html", t.Name(), len(records))

@@ -7,7 +7,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/runner"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )
@@ -46,7 +45,7 @@ func (b *builder) declarationOf(s sim.Script) declaration {
 	case script.Owns(s.Kind), isProbe(s): // they only sign in and read
 		return declaration{abilities: workload.BasicRequests}
 	}
-	for _, kind := range spec.ExtensionsOf(&b.scenario).Workloads {
+	for _, kind := range b.scenario.Extensions().Workloads {
 		w := kind.NewSpec()
 		if w.Kind() != s.Kind {
 			continue

@@ -3,7 +3,6 @@ package scenarios
 import (
 	"fmt"
 
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -11,7 +10,7 @@ import (
 
 // addCheckers adds the checkers of the scenario's extensions to the run.
 func (b *builder) addCheckers() error {
-	for i, kind := range spec.ExtensionsOf(&b.scenario).Checkers {
+	for i, kind := range b.scenario.Extensions().Checkers {
 		c := kind.New(b.truth)
 		if c == nil || c.Name() != kind.Name {
 			return fmt.Errorf("scenarios.Extensions.Checkers[%d]: New must return a checker named %q", i, kind.Name)
@@ -23,7 +22,7 @@ func (b *builder) addCheckers() error {
 
 // clientOf creates the client for a script, of a built-in kind or of an extension.
 func (b *builder) clientOf(s sim.Script) (sim.Person, error) {
-	for _, kind := range spec.ExtensionsOf(&b.scenario).Workloads {
+	for _, kind := range b.scenario.Extensions().Workloads {
 		if kind.NewSpec().Kind() == s.Kind {
 			return kind.NewClient(s)
 		}
@@ -33,7 +32,7 @@ func (b *builder) clientOf(s sim.Script) (sim.Person, error) {
 
 // faultOf creates the fault for a window, of a built-in kind or of an extension.
 func (b *builder) faultOf(w sim.Window) (sim.Fault, error) {
-	for _, kind := range spec.ExtensionsOf(&b.scenario).Faults {
+	for _, kind := range b.scenario.Extensions().Faults {
 		if kind.NewSpec().Kind() == w.Kind {
 			return kind.NewFault(w)
 		}
@@ -43,7 +42,7 @@ func (b *builder) faultOf(w sim.Window) (sim.Fault, error) {
 
 // customSeat passes a host's seat through the processes of the extensions, and then through Settings.Seat.
 func (b *builder) customSeat(h sim.HostID, seat sim.Seat) sim.Seat {
-	for _, kind := range spec.ExtensionsOf(&b.scenario).Processes {
+	for _, kind := range b.scenario.Extensions().Processes {
 		seat = kind.Seat(h, seat)
 	}
 	if b.settings.Seat != nil {

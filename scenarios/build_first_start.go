@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -18,7 +17,7 @@ func (b *builder) repeatsFirstStart(m *hostInfo) bool {
 		return false
 	}
 	destructive := []string{new(fault.LostDiskSpec).Kind(), new(fault.RestoredDiskSpec).Kind(), new(fault.BadDiskSpec).Kind()}
-	for _, kind := range spec.ExtensionsOf(&b.scenario).Faults {
+	for _, kind := range b.scenario.Extensions().Faults {
 		destructive = append(destructive, kind.NewSpec().Kind())
 	}
 	isEarly := func(w sim.Window) bool { return w.Begin <= time.Second+4*b.config.Disk.Strict }

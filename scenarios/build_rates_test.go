@@ -170,8 +170,8 @@ func TestPlansKeepTheirDownlinks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		b.config.Net.ArriveSegments(time.Minute, 1, 25_000)
-		second := b.config.Net.ArriveSegments(time.Minute, 1, 25_000) - time.Minute
+		b.config.Net.ArriveSince(time.Minute, time.Minute, 1, 25_000)
+		second := b.config.Net.ArriveSince(time.Minute, time.Minute, 1, 25_000) - time.Minute
 		if queues := second > time.Second/2; queues != wantsQueue {
 			t.Errorf("the second of two messages of 25 kB is %v late in\n%s", second, plan)
 		}

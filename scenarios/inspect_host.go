@@ -15,10 +15,8 @@ import (
 )
 
 // Look prints a host's state: its boot number, disk usage, node release and queues, and the heads and state of each space.
-func Look(out io.Writer, v sim.View, h sim.HostID) { LookWithBuilds(out, v, h, nil) }
-
-// LookWithBuilds is Look, and also names the build of each boot so far. The builds are those of Outcome.Builds.
-func LookWithBuilds(out io.Writer, v sim.View, h sim.HostID, builds []string) {
+// It also names the build of each boot so far. The builds are those of Outcome.Builds.
+func Look(out io.Writer, v sim.View, h sim.HostID, builds []string) {
 	if h == 0 || int(h) > v.Hosts() {
 		fmt.Fprintf(out, "there is no host %d\n", h)
 		return

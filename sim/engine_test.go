@@ -109,7 +109,7 @@ func (c *extendedChaos) Begin(w *World) {
 			w.FreezeTab(h)
 			w.Disconnect(h)
 		case "fill":
-			w.FillDisk(h, 10)
+			w.LimitDisk(h, DiskLimit{Room: 10})
 		case "slow":
 			w.Net().Add(w.Cause(), netsim.Rule{From: netsim.Hosts(h), To: netsim.HostRange(1, HostID(w.Hosts())), Bandwidth: 1e5, Dup: 0.2})
 		}

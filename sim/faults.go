@@ -173,11 +173,8 @@ const (
 	Vanished Damage = "vanished" // the record is deleted
 )
 
-// DamageDisk damages each non-empty record on a host's disk with probability share. The host notices only when it reads
-// the records, at its next boot.
-func (w *World) DamageDisk(h HostID, share float64, how Damage) { w.DamageRecords(h, "", share, how) }
-
-// DamageRecords is DamageDisk for the records whose keys begin with prefix.
+// DamageRecords damages each non-empty record on a host's disk whose key begins with prefix, with probability share. The host
+// notices only when it reads the records, at its next boot.
 func (w *World) DamageRecords(h HostID, prefix string, share float64, how Damage) {
 	r, s := w.Rand(fmt.Sprintf("damage/%d", h)), &w.hosts[h].ensureExtra().disk.store
 	n := int64(0)
@@ -200,15 +197,6 @@ func (w *World) DamageRecords(h HostID, prefix string, share float64, how Damage
 	}
 	w.Count("records "+string(how), n)
 }
-
-// FailDisk makes a host's commits fail until its next boot.
-func (w *World) FailDisk(h HostID) {
-	w.hosts[h].ensureExtra().disk.broken = true
-	w.Count("disks failed", 1)
-}
-
-// FillDisk is LimitDisk for a quota of room more bytes that the process cannot see, and that credits deletes at once.
-func (w *World) FillDisk(h HostID, room int) { w.LimitDisk(h, DiskLimit{Room: room}) }
 
 // TearNext tears the host's next step that has at least two effects: only a random prefix is executed, the tab crashes,
 // and it boots again after restart. The end of the fault window cancels a tear that has not happened.

@@ -97,7 +97,7 @@ func TestOpening(t *testing.T) {
 		"nothing": {func(*World) {}, "page ab, page cd, page ef, timer at 32ms"},
 		"crash":   {func(w *World) { w.Crash(2, PowerLoss); w.Boot(2, 50*ms) }, "page ab, page cd, page ab, page cd, page ef, timer at 32ms"},
 		"freeze":  {func(w *World) { w.FreezeTab(2) }, "page ab, page cd, page ef, timer at 211ms"},
-		"damage":  {func(w *World) { w.DamageDisk(2, 1, Vanished) }, "page ab, page cd, page ef, timer at 32ms"},
+		"damage":  {func(w *World) { w.DamageRecords(2, "", 1, Vanished) }, "page ab, page cd, page ef, timer at 32ms"},
 		"loss":    {func(w *World) { w.LoseDisk(2) }, "page ab, page cd, page , timer at 10ms"},
 	} {
 		var digests []string

@@ -12,6 +12,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
@@ -19,17 +20,17 @@ import (
 )
 
 // buildWithMutants builds the command with several mutants at once.
-func buildWithMutants(t *testing.T, names ...string) (binary string, mutants []search.Mutant) {
+func buildWithMutants(t *testing.T, names ...string) (binary string, planted []mutants.Mutant) {
 	for _, name := range names {
-		m, err := search.ReadMutant(filepath.Join("..", "..", "checkers", "mutants", name+".yaml"))
+		m, err := mutants.ReadMutant(filepath.Join("..", "..", "checkers", "mutants", name+".yaml"))
 		if err != nil {
 			t.Fatal(err)
 		}
-		mutants = append(mutants, m)
+		planted = append(planted, m)
 	}
-	all := mutants[0]
-	for _, m := range mutants[1:] {
-		all.Also = append(all.Also, search.MutantEdit{File: m.File, Find: m.Find, Replace: m.Replace})
+	all := planted[0]
+	for _, m := range planted[1:] {
+		all.Also = append(all.Also, mutants.MutantEdit{File: m.File, Find: m.Find, Replace: m.Replace})
 	}
 	dir := t.TempDir()
 	file, binary := filepath.Join(dir, "together.yaml"), filepath.Join(dir, "lgos-sim")
@@ -38,23 +39,23 @@ func buildWithMutants(t *testing.T, names ...string) (binary string, mutants []s
 		err = os.WriteFile(file, text, 0o644)
 	}
 	if err == nil {
-		_, err = search.Plant(t.Context(), file, binary)
+		_, err = mutants.Plant(t.Context(), file, binary)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	return binary, mutants
+	return binary, planted
 }
 
 // TestCIPageLeadsToExplanations runs ci with three bugs, and goes from its page to the explanation of each in Chromium.
 func TestCIPageLeadsToExplanations(t *testing.T) {
 	slow.Skip(t)
 	pagetest.Require(t)
-	binary, mutants := buildWithMutants(t, "crdt-register-first-writer", "journal-judges-bodies-alone", "compute-quorum-one-less")
+	binary, planted := buildWithMutants(t, "crdt-register-first-writer", "journal-judges-bodies-alone", "compute-quorum-one-less")
 	work := scratchClone{t, t.TempDir()} // only a folder to run in
 	work.write("good.yaml", tinyScenario)
 	var checkers []string
-	for _, m := range mutants {
+	for _, m := range planted {
 		args := []string{"run", m.Scenario, "--nodes", "12", "--set", "duration=8s", "--device", "cpu", "--out", m.Scenario}
 		for key, value := range m.Set {
 			args = append(args, "--set", key+"="+value)
@@ -68,10 +69,10 @@ func TestCIPageLeadsToExplanations(t *testing.T) {
 	pagetest.Run(t, filepath.Join("..", "..", "internal", "output", "triage", "testdata", "findings.mjs"), append([]string{page}, checkers...)...)
 
 	pagetest.WantTexts(t, page, ".summary", "3 findings in 5 runs.")
-	slices.SortFunc(mutants, func(a, b search.Mutant) int { return strings.Compare(a.CaughtBy, b.CaughtBy) })
+	slices.SortFunc(planted, func(a, b mutants.Mutant) int { return strings.Compare(a.CaughtBy, b.CaughtBy) })
 	var records []*results.Record
 	var cases search.CaseTally // a plan may also violate the property of another finding
-	for _, m := range mutants {
+	for _, m := range planted {
 		record, err := results.Load(filepath.Join(work.dir, m.Scenario))
 		if err != nil {
 			t.Fatal(err)
@@ -79,7 +80,7 @@ func TestCIPageLeadsToExplanations(t *testing.T) {
 		records = append(records, record)
 		cases.Add(search.CasesOf(record))
 	}
-	for i, m := range mutants {
+	for i, m := range planted {
 		verdict, _ := records[i].Failure(m.CaughtBy)
 		finding, property := fmt.Sprint("#finding-", i+1), verdict.FirstViolation().Property
 		pagetest.WantTexts(t, page, finding+" summary b", property)

@@ -11,16 +11,16 @@ import (
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/internal/ci"
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // planted builds the command with a known bug in it.
 func planted(t *testing.T, name string) string {
 	t.Helper()
 	binary := filepath.Join(t.TempDir(), "lgos-sim")
-	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", name+".yaml"), binary); err != nil {
+	if _, err := mutants.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", name+".yaml"), binary); err != nil {
 		t.Fatal(err)
 	}
 	return binary

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // TestExplain: a failing run is told in text and as a page; one that passes has nothing to tell, and mistakes are told apart.
@@ -32,7 +32,7 @@ func TestExplain(t *testing.T) {
 		t.Errorf("the page has not both drawings (%v)", err)
 	}
 	before := filepath.Join(t.TempDir(), "before")
-	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), before); err != nil {
+	if _, err := mutants.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), before); err != nil {
 		t.Fatal(err)
 	}
 	if text := must(t, "explain", "roles-change@1", "--nodes", "20", "--compare", before, "--out", dir); !strings.Contains(text, "<- the first step that differs") || strings.Contains(text, "onset   ") {

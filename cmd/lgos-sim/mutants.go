@@ -11,16 +11,16 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/results"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 func newMutants() *cobra.Command {
 	var file string
 	var shrink, auto bool
-	var generated search.GeneratedOptions
-	var o search.Options
-	var a search.AutoOptions
+	var generated mutants.GeneratedOptions
+	var o mutants.Options
+	var a mutants.AutoOptions
 	cmd := &cobra.Command{
 		Use:   "mutants DIR | mutants --auto PACKAGE…",
 		Short: "Test the checkers: apply known bugs one at a time, and require a catch",
@@ -57,8 +57,8 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 			switch {
 			case auto:
 				a.Context, a.Jobs, a.Say = o.Context, o.Jobs, o.Say
-				var x search.AutoReport
-				x, err = search.AutoMutants(args, a)
+				var x mutants.AutoReport
+				x, err = mutants.AutoMutants(args, a)
 				r = &x
 			case generated.Runs > 0:
 				generated.Seed = a.Seed
@@ -66,7 +66,7 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 				if cmd.Flags().Changed("sample") {
 					generated.Sample = a.Sample
 				}
-				r, err = search.GeneratedMutants(args[0], o, generated)
+				r, err = mutants.GeneratedMutants(args[0], o, generated)
 			default:
 				r, err = mutantsReport(args[0], o, shrink)
 			}
@@ -122,7 +122,7 @@ of gremlins. A seeded sample of them is tested by the package's unit tests, then
 }
 
 // checkMutants validates the arguments and flags.
-func checkMutants(cmd *cobra.Command, args []string, auto bool, o search.Options, a search.AutoOptions) error {
+func checkMutants(cmd *cobra.Command, args []string, auto bool, o mutants.Options, a mutants.AutoOptions) error {
 	err := checkMutantMode(cmd, auto)
 	if err != nil {
 		return err
@@ -188,11 +188,11 @@ type report interface {
 }
 
 // mutantsReport runs or shrinks the mutants in a directory.
-func mutantsReport(dir string, o search.Options, shrink bool) (report, error) {
+func mutantsReport(dir string, o mutants.Options, shrink bool) (report, error) {
 	if shrink {
-		report, err := search.ShrinkMutants(dir, o)
+		report, err := mutants.ShrinkMutants(dir, o)
 		return &report, err
 	}
-	report, err := search.Mutants(dir, o)
+	report, err := mutants.Mutants(dir, o)
 	return &report, err
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
@@ -78,7 +79,7 @@ func TestOddPathsOfInputs(t *testing.T) {
 			t.Errorf("the history in %q: %v, %v", dir, sweeps, err)
 		}
 		copyInto(t, dir, mutant)
-		if list, err := search.Folder(dir); err != nil || len(list) != 1 {
+		if list, err := mutants.Folder(dir); err != nil || len(list) != 1 {
 			t.Errorf("the mutants in %q: %d, %v", dir, len(list), err)
 		}
 	}

@@ -312,12 +312,12 @@ func (f *replayFlags) runUntil(cmd *cobra.Command, t *target, set scenarios.Sett
 	}
 	f.warnIfDivergedBefore(cmd, t, o, key.At)
 	if tracer.Lines() > 0 {
-		scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
+		scenarios.Look(cmd.OutOrStdout(), o.World, host, o.Builds(host))
 		return nil
 	}
 	if host = cmp.Or(host, key.Src); host != 0 {
 		fmt.Fprintf(cmd.OutOrStdout(), "no event has the key %s; the state at that time:\n", key)
-		scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
+		scenarios.Look(cmd.OutOrStdout(), o.World, host, o.Builds(host))
 	}
 	return exit{exitFail, fmt.Sprintf("--until %s: no event of a host has this key", f.until)}
 }
@@ -360,7 +360,7 @@ func (f *replayFlags) runUntilTime(cmd *cobra.Command, t *target, set scenarios.
 		p.row("note    ", "this is host 1; --host chooses another")
 	}
 	host := sim.HostID(max(f.host.number, 1))
-	scenarios.LookWithBuilds(cmd.OutOrStdout(), o.World, host, o.Builds(host))
+	scenarios.Look(cmd.OutOrStdout(), o.World, host, o.Builds(host))
 	return nil
 }
 

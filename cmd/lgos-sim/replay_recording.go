@@ -137,7 +137,7 @@ func (f *replayFlags) replayRecording(cmd *cobra.Command, name string) error {
 		return exit{exitFail, fmt.Sprintf("--until %s: no input has this key; input %d is %s", f.until, until, r.Last.Key)}
 	case until > 0:
 		printStep(p, r)
-		scenarios.LookWithBuilds(p, r.View(), recording.Host, nil)
+		scenarios.Look(p, r.View(), recording.Host, nil)
 	case r.Steps == 0:
 		return exit{exitNotGreen, "the recording holds no whole step, so nothing was compared"}
 	default:

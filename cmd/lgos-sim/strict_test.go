@@ -37,7 +37,7 @@ func TestWarningsAboutAScript(t *testing.T) {
 	p := newPrinter(&batch)
 	p.line(r, "")
 	p.line(r, "")
-	err := results.WriteJUnit(&junit, []*results.Record{r})
+	err := results.WriteSuites(&junit, []results.Suite{results.SuiteOf(r)})
 	if err != nil || !strings.Contains(junit.String(), `errors="1"`) {
 		t.Errorf("want one error in JUnit, got %v:\n%s", err, &junit)
 	}

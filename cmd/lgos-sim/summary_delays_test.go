@@ -16,7 +16,7 @@ func TestDelayCountsAreShownWithoutMoreLines(t *testing.T) {
 		lines := strings.Count(printed(r, false), "\n")
 		r.Delays = []results.Delay{{Checker: checker, Name: line.name, Asked: 1_006_000, Finished: 1_000_000, Failed: 100, Open: 900, Excused: 5000}}
 		var page strings.Builder
-		if err := results.WriteReport(&page, []*results.Record{r}); err != nil {
+		if err := results.WriteBatchReport(&page, []*results.Record{r}, results.Decide(r.Result())); err != nil {
 			t.Fatal(err)
 		}
 		for _, text := range []string{printed(r, false), printed(r, true)} {

@@ -265,3 +265,12 @@ func BenchmarkCPU(b *testing.B) {
 		}
 	}
 }
+
+// largeInput returns an input near the kernel's size limit. For matmul it is 512³, a size with published results.
+func largeInput(k gpu.Kernel) []byte {
+	rng := rand.New(rand.NewPCG(2, 2))
+	if k.Name == gpu.MatMul {
+		return gpu.EncodeMatMul(512, 512, 512, func() float32 { return float32(rng.IntN(1<<20)-1<<19) / (1 << 19) })
+	}
+	return k.Random(rng, 1<<20)
+}

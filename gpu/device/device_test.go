@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
-	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
 // The test binary is its own GPU worker; LGOS_TEST_WORKER makes it a faulty one.
@@ -291,23 +290,6 @@ func TestAutoUsesAllThatIsThere(t *testing.T) {
 	}
 	if !kinds[CPU] || !kinds[WebGPU] || !kinds[ONNX] {
 		t.Errorf("devices: %v", kinds)
-	}
-}
-
-func TestBenchHasARowForEveryDevice(t *testing.T) {
-	slow.Skip(t)
-	if gpuOff() {
-		t.Skip("switched off by GPU=off")
-	}
-	rows, missing, err := Bench(self(Options{Tolerant: true}), 0)
-	if err != nil || len(missing) > 0 {
-		t.Fatal(err, missing)
-	}
-	for _, r := range rows {
-		t.Logf("%-14s %-50.50s %9d B %12d %s %8d jobs %10.3f ms %8.1f M/s", r.Kernel, r.Device, r.Bytes, r.Work, r.Unit, r.Jobs, r.PerJob.Seconds()*1e3, r.Rate/1e6)
-	}
-	if len(rows) != 2*(3*len(gpu.All())+1) {
-		t.Errorf("%d rows", len(rows))
 	}
 }
 

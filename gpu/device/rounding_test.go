@@ -61,7 +61,7 @@ func (f fusing) Do(kernel string, input []byte) ([]byte, error) {
 // longest sums of a kernel.
 func TestFusingDeviceRunsFloatsOnlyUnderATolerance(t *testing.T) {
 	for _, from := range []int{1, 1024, 3072} {
-		strict, err := SelfTested(fusing{NewCPU(), from})
+		strict, err := withSelfTest(fusing{NewCPU(), from})
 		if err != nil {
 			t.Fatal(err)
 		}

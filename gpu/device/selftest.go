@@ -138,11 +138,8 @@ func restricted(d Device, r selfTestResult) (Device, error) {
 	return &testedDevice{d, r}, nil
 }
 
-// SelfTested returns a device that another package implements, restricted to the kernels that pass the self-test. If none
-// does, it closes the device and returns an error.
-func SelfTested(d Device) (Device, error) { return withSelfTest(d) }
-
-// SelfTestedTolerantly is SelfTested with the meaning of Options.Tolerant.
+// SelfTestedTolerantly returns a device that another package implements, restricted to the kernels that pass the self-test of
+// Options.Tolerant. If none does, it closes the device and returns an error.
 func SelfTestedTolerantly(d Device) (Device, error) {
 	return restricted(d, selfTest(d, Options{Tolerant: true}))
 }

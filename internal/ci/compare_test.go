@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -20,7 +21,7 @@ import (
 func TestChanges(t *testing.T) {
 	slow.Skip(t)
 	binary := filepath.Join(t.TempDir(), "before")
-	if _, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), binary); err != nil {
+	if _, err := mutants.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", "rights-equals-untouchable.yaml"), binary); err != nil {
 		t.Fatal(err)
 	}
 	roles, _ := scenarios.Find("roles-change")

@@ -25,7 +25,7 @@ func (o *Options) scriptedProperties(name, checker string) (ids []string, known 
 		if err != nil {
 			return nil, false
 		}
-		ids, known = append(ids, propertiesOfScript(plan, checker)...), true
+		ids, known = append(ids, plan.ScriptProperties(checker)...), true
 	}
 	return ids, known
 }

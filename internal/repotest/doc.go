@@ -98,5 +98,5 @@
 //   - Marks: against Automerge and Loro (scripts/peers.sh), in node/crdt.
 //   - Documents: against TipTap (scripts/tiptap.sh), in "node".
 //   - Ingestion: against Chromium, mammoth and pdf.js (scripts/readers.sh), in internal/jobs/parsers.
-//   - Conflict resolution: against GUN's rule (scripts/gun.sh), which must fail under clock jumps, in scenarios/ham.
+//   - Conflict resolution: against GUN's rule (scripts/gun.sh), which must fail under clock jumps, in scenarios/internal/ham.
 package repotest

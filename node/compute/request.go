@@ -26,9 +26,6 @@ type taskRequest struct {
 	CommitReveal bool `cbor:"commit_reveal"`
 }
 
-// Handles reports whether a request is for this layer.
-func Handles(do string) bool { return do == "consent" || do == "submit_task" }
-
 func (r *taskRequest) task() (op.Task, error) {
 	t := op.Task{Kernel: r.Kernel, Input: r.Input, Quorum: r.Quorum, Workers: r.Workers}
 	switch {

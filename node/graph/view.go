@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/fxamacker/cbor/v2"
+
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -250,16 +251,6 @@ func selectVersion(t *crdt.Text, version []op.ID, past Past) func(*op.Operation)
 		t.NoteForks(log.InForkedChain)
 	}
 	return func(o *op.Operation) bool { return past.In(o, version) }
-}
-
-// TextAt returns a text at a version, without the operations that are invalidated now.
-func (g *Graph) TextAt(e op.Element, prop string, version []op.ID, past Past) (string, bool) {
-	v := g.value(e, prop, op.Text)
-	if v == nil {
-		return "", false
-	}
-	t := v.(*crdt.Text)
-	return t.At(selectVersion(t, version, past)), true
 }
 
 // TextEdit converts patches into the text edits of one operation, against a version or, if that is nil, the current

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 	"github.com/google/go-cmp/cmp"
+
 	"github.com/lifegraph-os/lgos-sim/node/crdt"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 )
@@ -106,9 +107,6 @@ func TestTextVersions(t *testing.T) {
 		t.Errorf("text %q", s)
 	}
 	then := version{made.op.ID: true, first.op.ID: true}
-	if s, ok := b.graph.TextAt(doc, "body", []op.ID{first.op.ID}, then); !ok || s != "hello world" {
-		t.Errorf("text at the version %q", s)
-	}
 	edits, err := b.graph.TextEdit(doc, "body", []op.ID{first.op.ID}, then, crdt.Patch{Pos: 11, Insert: "!"})
 	if err != nil {
 		t.Fatal(err)

@@ -123,9 +123,6 @@ func (d *disk) markUnsynced(e *Entry, number uint32) {
 	e.persistence, d.unsynced[number&1] = max(e.persistence, savedRelaxed), append(d.unsynced[number&1], e)
 }
 
-// IsJournalCommit reports whether a commit id belongs to the journal.
-func IsJournalCommit(id uint64) bool { return id>>56 == commitTag>>56 }
-
 // Strict reports whether an entry is known to survive both power loss and eviction.
 func (e *Entry) Strict() bool { return e.persistence == savedPinned }
 

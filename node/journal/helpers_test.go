@@ -166,7 +166,7 @@ func (h *host) effects() (notes []string) {
 			}
 			notes = append(notes, s)
 		case *step.Commit:
-			if !IsJournalCommit(e.ID) {
+			if e.ID>>56 != commitTag>>56 {
 				h.t.Fatal("not a commit of the journal")
 			}
 			h.asked = append(h.asked, *e)

@@ -13,6 +13,11 @@ import (
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
+const (
+	lowerBoundSuffix = " (lower bound)" // of a delay that open deliveries could raise
+	healingMetric    = "healing time"   // absent if the overlay never healed
+)
+
 // IsCost reports whether a count is one that --fail-slower limits: a virtual delay, a total of bytes, the executions of
 // a task, or the share of operations that were delivered.
 func IsCost(m results.Measure) bool {
@@ -99,4 +104,14 @@ func LostCosts(before, after, afterRows []results.Measure) (names []string) {
 func MetricLabel(name string) string {
 	run, metric := path.Split(name)
 	return run + Estimate{Name: metric}.title()
+}
+
+// leastValue returns the smallest value that the named row has in any round.
+func leastValue(rows []results.Measure, name string) (float64, bool) {
+	for _, r := range rows {
+		if r.Name == name && len(r.Values) > 0 {
+			return slices.Min(r.Values), true
+		}
+	}
+	return 0, false
 }

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
 // TestPlantedBugs explains mutants that different checkers catch. Each story must be short, name the host and the
@@ -74,7 +74,7 @@ func TestPlantedBugs(t *testing.T) {
 func checkShrunk(t *testing.T, name, cause string) {
 	dir := t.TempDir()
 	binary, plan := filepath.Join(dir, "lgos-sim"), filepath.Join(dir, "shrunk.yaml")
-	m, err := search.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", name+".yaml"), binary)
+	m, err := mutants.Plant(t.Context(), filepath.Join("..", "..", "checkers", "mutants", name+".yaml"), binary)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +111,7 @@ func explained(t *testing.T, name string, seed int, flags ...string) string {
 	}
 	dir := t.TempDir()
 	binary := filepath.Join(dir, "lgos-sim")
-	m, err := search.Plant(t.Context(), filepath.Join(root, "checkers", "mutants", name+".yaml"), binary, search.Lean)
+	m, err := mutants.Plant(t.Context(), filepath.Join(root, "checkers", "mutants", name+".yaml"), binary, mutants.Lean)
 	if err != nil {
 		t.Fatal(err)
 	}

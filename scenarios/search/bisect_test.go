@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/goccy/go-yaml"
+
 	"pgregory.net/rapid"
 
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
@@ -63,7 +65,11 @@ func TestBisectARepository(t *testing.T) {
 	slow.Skip(t)
 	root, _ := filepath.Abs("../..")
 	p := planOfFile(t, "testdata/crash-after-confirming-a-task.yaml")
-	mutant, err := ReadMutant(filepath.Join(root, "checkers/mutants/task-not-resumed.yaml"))
+	var mutant struct{ File, Find, Replace string }
+	text, err := os.ReadFile(filepath.Join(root, "checkers/mutants/task-not-resumed.yaml"))
+	if err == nil {
+		err = yaml.Unmarshal(text, &mutant)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}

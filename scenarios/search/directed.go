@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"golang.org/x/mod/modfile"
 
 	"github.com/lifegraph-os/lgos-sim/internal/source/change"
+	"github.com/lifegraph-os/lgos-sim/internal/source/gobuild"
 	"github.com/lifegraph-os/lgos-sim/internal/source/gotest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -52,37 +52,37 @@ type Director struct {
 
 // NewDirector builds the probes. Its error says in one line why there can be no directed search. Close the result.
 func NewDirector(ctx context.Context, o DirectedOptions) (*Director, error) {
-	w, err := newMutantBuilder(ctx)
+	w, err := gobuild.New(ctx)
 	if err != nil {
 		return nil, errors.New("it needs the go command and a clone of lgos-sim as the working folder")
 	}
 	d, err := buildDirector(w, o)
 	if err != nil {
-		return nil, errors.Join(err, os.RemoveAll(w.temp))
+		return nil, errors.Join(err, os.RemoveAll(w.Temp))
 	}
 	return d, nil
 }
 
-func buildDirector(w *mutantBuilder, o DirectedOptions) (*Director, error) {
-	mod, err := os.ReadFile(filepath.Join(w.root, "go.mod"))
+func buildDirector(w gobuild.Builder, o DirectedOptions) (*Director, error) {
+	mod, err := os.ReadFile(filepath.Join(w.Root, "go.mod"))
 	if err != nil || modfile.ModulePath(mod) != change.Module {
-		return nil, fmt.Errorf("%s is not a clone of lgos-sim", w.root)
+		return nil, fmt.Errorf("%s is not a clone of lgos-sim", w.Root)
 	}
-	w.cgo = scenarios.Build().Cgo // as this binary, so that the same scenarios can run
-	node, err := w.instrument(o.Since)
+	w.Cgo = scenarios.Build().Cgo // as this binary, so that the same scenarios can run
+	node, err := instrument(w, o.Since)
 	if err != nil {
 		return nil, err
 	}
 	d := newDirector(o, node.change)
-	d.functions, d.root, d.temp = node.functions, w.root, w.temp
-	d.children.Binary = filepath.Join(w.temp, "probed.exe") // Windows needs the suffix
+	d.functions, d.root, d.temp = node.functions, w.Root, w.Temp
+	d.children.Binary = filepath.Join(w.Temp, "probed.exe") // Windows needs the suffix
 	flags := []string{"-ldflags", "-s -w"}
-	if !w.cgo {
-		flags = append(flags, "-tags", noGPU)
+	if !w.Cgo {
+		flags = append(flags, "-tags", gobuild.NoGPU)
 	}
-	why, err := w.compile(d.children.Binary, node.overlay, "build", probed.ChildPackage, flags...)
+	why, err := w.Compile(d.children.Binary, node.overlay, "build", probed.ChildPackage, flags...)
 	if why != "" {
-		return nil, fmt.Errorf("the node does not compile: %s", firstCompilerError(why))
+		return nil, fmt.Errorf("the node does not compile: %s", gobuild.FirstError(why))
 	}
 	for _, note := range node.notes {
 		d.say("%s", note)
@@ -110,9 +110,9 @@ type probedNode struct {
 }
 
 // instrument returns the node with probes in what has changed since a revision or, without one, in all functions.
-func (w *mutantBuilder) instrument(since string) (node probedNode, err error) {
+func instrument(w gobuild.Builder, since string) (node probedNode, err error) {
 	if since == "" {
-		sources, err := change.Read(w.root)
+		sources, err := change.Read(w.Root)
 		if err != nil {
 			return node, err
 		}
@@ -120,29 +120,19 @@ func (w *mutantBuilder) instrument(since string) (node probedNode, err error) {
 		node.overlay, node.functions, err = change.FunctionOverlay(sources)
 		return node, err
 	}
-	c, err := change.Since(w.ctx, w.root, since)
+	c, err := change.Since(w.Ctx, w.Root, since)
 	if err != nil {
 		return node, err
 	}
 	if len(c.Unaimed) > 0 {
 		node.notes = append(node.notes, "the search cannot aim at these changes: "+c.UnaimedText())
 	}
-	err = c.ProbeExpressions(change.NewChecker(c.After, w.goCommand))
+	err = c.ProbeExpressions(change.NewChecker(c.After, w.GoCommand))
 	if err != nil {
 		node.notes = append(node.notes, fmt.Sprintf("the changed conditions and values have no probes, so only lines are counted: %v", err))
 	}
 	node.change, node.overlay = c, c.Overlay()
 	return node, nil
-}
-
-// firstCompilerError returns the first line of the go command's output that is not the name of a package.
-func firstCompilerError(output string) string {
-	for line := range strings.Lines(output) {
-		if !strings.HasPrefix(line, "#") {
-			return strings.TrimSpace(line)
-		}
-	}
-	return output
 }
 
 // Close ends the child processes and removes the probed build.

@@ -1,5 +1,5 @@
-// Package search looks for failures that single runs do not show. It sweeps generated scenarios, shrinks failing runs,
-// and tests the checkers with mutants: known bugs, each of which a predicted checker must catch.
+// Package search looks for failures that single runs do not show. It sweeps generated scenarios, directs runs at a
+// change, and shrinks failing runs.
 //
 // # Shrinking
 //

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -214,7 +215,7 @@ func (x *explorer) explore(kind string) error {
 	trials := make([]trial, len(points))
 	var progress sync.Mutex
 	tried := 0
-	parallel(len(points), x.o.Jobs, func(i int) {
+	inorder.Each(len(points), x.o.Jobs, func(i int) {
 		if x.o.Context.Err() != nil {
 			return
 		}

@@ -53,7 +53,7 @@ func Failures(r *results.Record) []Kind {
 			unexpected = append(unexpected, k)
 		}
 	}
-	if k, ok := problemKind(r); k.Checker == Crash {
+	if k, ok := ProblemKind(r); k.Checker == Crash {
 		unexpected = slices.Insert(unexpected, 0, k)
 	} else if ok {
 		unexpected = append(unexpected, k)
@@ -61,8 +61,8 @@ func Failures(r *results.Record) []Kind {
 	return append(unexpected, expected...)
 }
 
-// problemKind returns the kind of what fails or invalidates a run apart from its checkers, if anything does.
-func problemKind(r *results.Record) (Kind, bool) {
+// ProblemKind returns the kind of what fails or invalidates a run apart from its checkers, if anything does.
+func ProblemKind(r *results.Record) (Kind, bool) {
 	switch p := r.Problem; {
 	case p.Panicked():
 		return Kind{Panic, p.Subject}, true
@@ -122,7 +122,7 @@ func (k Kind) recordedIn(r *results.Record) bool {
 		_, violated := v.Focus(k.Reason)
 		return violated || len(v.Violations) == 0
 	}
-	switch was, ok := problemKind(r); {
+	switch was, ok := ProblemKind(r); {
 	case !ok:
 		return false
 	case r.Problem == results.Problem{}:

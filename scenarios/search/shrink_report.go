@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/lifegraph-os/lgos-sim/internal/run/shrunk"
+	"github.com/lifegraph-os/lgos-sim/internal/text/excerpt"
 	"github.com/lifegraph-os/lgos-sim/internal/text/plural"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -62,7 +63,7 @@ func (s *Shrunk) Comment(of string) string {
 	var b strings.Builder
 	say := func(text string) {
 		var lines strings.Builder
-		wrap(&lines, "# ", text)
+		excerpt.Wrap(&lines, "# ", text)
 		b.WriteString(lines.String())
 	}
 	say(fmt.Sprintf("Shrunk from %s: %s.", of, strings.TrimRight(cmp.Or(s.Why, s.Kind), ".")))

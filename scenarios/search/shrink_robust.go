@@ -1,6 +1,7 @@
 package search
 
 import (
+	"github.com/lifegraph-os/lgos-sim/internal/run/inorder"
 	"github.com/lifegraph-os/lgos-sim/internal/run/shrunk"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 )
@@ -24,7 +25,7 @@ func (s *shrinker) stabilityOf(p *scenarios.PlanFile) shrunk.Stability {
 	s.doing = "trying other network seeds"
 	s.reportProgress()
 	held := make([]bool, otherSeeds)
-	parallel(otherSeeds, s.o.Jobs, func(i int) {
+	inorder.Each(otherSeeds, s.o.Jobs, func(i int) {
 		other := shrunk.WithOtherSeed(*p, i+1)
 		held[i] = s.recurs(&other)
 	})
@@ -47,7 +48,7 @@ func (s *shrinker) recurs(p *scenarios.PlanFile) bool {
 	if err != nil {
 		return false
 	}
-	problem, hasProblem := problemKind(r)
+	problem, hasProblem := ProblemKind(r)
 	return shrunk.Recurs(r, s.kind.Name()) || hasProblem && problem == s.kind
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
+	"github.com/lifegraph-os/lgos-sim/internal/text/excerpt"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
@@ -401,7 +402,7 @@ func (w *storyWriter) finish() (*Story, error) {
 		return nil, err
 	}
 	var comment strings.Builder
-	wrap(&comment, "# ", "Until its bug is fixed, this fails: "+story.Why)
+	excerpt.Wrap(&comment, "# ", "Until its bug is fixed, this fails: "+story.Why)
 	story.Text = append([]byte(comment.String()), text...)
 	if len(story.Text) > spec.MaxFile {
 		return nil, fmt.Errorf("%w: %w", ErrNoStory, errTooLong)

@@ -3,6 +3,7 @@ package search
 import (
 	"context"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -374,7 +375,7 @@ func (w *sweep) key() SweepKey {
 	if w.Strict {
 		k.Names = append(k.Names, "strict")
 	}
-	for _, name := range sorted(w.Set) {
+	for _, name := range slices.Sorted(maps.Keys(w.Set)) {
 		k.Names = append(k.Names, name+"="+w.Set[name])
 	}
 	if w.Against.Build != "" {

@@ -269,7 +269,7 @@ func sortOf(r *SweepRun) string {
 	if rec := r.Record; rec != nil {
 		if v, ok := rec.Failure(r.Checker); ok {
 			kind.Reason = v.FirstViolation().Property
-		} else if k, ok := problemKind(rec); ok && r.Checker == "run" {
+		} else if k, ok := ProblemKind(rec); ok && r.Checker == "run" {
 			kind = k
 		}
 	}

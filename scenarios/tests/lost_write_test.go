@@ -45,7 +45,7 @@ func TestLossIsMarkedWhereItHappened(t *testing.T) {
 		t.Errorf("want 3 hosts that never converge, got %+v", d)
 	}
 	var page bytes.Buffer
-	if err := results.WriteReport(&page, []*results.Record{r}); err != nil {
+	if err := results.WriteBatchReport(&page, []*results.Record{r}, results.Decide(r.Result())); err != nil {
 		t.Fatal(err)
 	}
 	if want := "1 acknowledged write was lost at " + results.Span(lastCrash); !strings.Contains(page.String(), want) {

@@ -39,7 +39,7 @@ func TestBuildsOfBoots(t *testing.T) {
 	}
 	var text strings.Builder
 	for h := sim.HostID(1); h <= 3; h++ {
-		scenarios.LookWithBuilds(&text, o.World, h, o.Builds(h))
+		scenarios.Look(&text, o.World, h, o.Builds(h))
 	}
 	for want, n := range map[string]int{"build    release 3\n": 1, "build    release 3 in boot 1, this build in boot 2\n": 2} {
 		if got := strings.Count(text.String(), want); got != n {

@@ -91,7 +91,7 @@ func TestFailedAssertionNamesItsLineAndValues(t *testing.T) {
 		}
 	}
 	var junit bytes.Buffer
-	if err := results.WriteJUnit(&junit, []*results.Record{&o.Record}); err != nil || !strings.Contains(junit.String(), "assertions/line-15: expected 2, got 1") {
+	if err := results.WriteSuites(&junit, []results.Suite{results.SuiteOf(&o.Record)}); err != nil || !strings.Contains(junit.String(), "assertions/line-15: expected 2, got 1") {
 		t.Errorf("%v: JUnit lacks the failure:\n%s", err, &junit)
 	}
 }

@@ -269,6 +269,6 @@ func (v *Viewer) look(h sim.HostID, n uint32) (string, error) {
 		return "", err
 	}
 	var b strings.Builder
-	scenarios.LookWithBuilds(&b, s.disk.View(s.player, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""), h, v.builds[h-1])
+	scenarios.Look(&b, s.disk.View(s.player, len(v.stage.Hosts), v.stage.Hosts[h-1].Liar != ""), h, v.builds[h-1])
 	return b.String(), nil
 }

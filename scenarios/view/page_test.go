@@ -87,7 +87,7 @@ func failingReport(t *testing.T) string {
 		r.Faults = append(r.Faults, results.Fault{Kind: "fault-" + string(rune('a'+i)), Begin: begin, End: 2 * begin})
 	}
 	var b bytes.Buffer
-	if err := results.WriteReport(&b, []*results.Record{&r}); err != nil {
+	if err := results.WriteBatchReport(&b, []*results.Record{&r}, results.Decide(r.Result())); err != nil {
 		t.Fatal(err)
 	}
 	file := filepath.Join(t.TempDir(), results.ReportName)

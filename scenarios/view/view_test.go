@@ -215,7 +215,7 @@ func TestAsReplayUntil(t *testing.T) {
 			t.Fatalf("host %d: replay --until %s does not reach it", c.host, key)
 		}
 		var want strings.Builder
-		scenarios.LookWithBuilds(&want, o.World, c.host, o.Builds(c.host))
+		scenarios.Look(&want, o.World, c.host, o.Builds(c.host))
 		_, _, got := get(v, "/api/look", "host", fmt.Sprint(c.host), "event", key.String())
 		if got != want.String() {
 			t.Errorf("host %d at %s:\n%s\nas replay --until:\n%s", c.host, key, got, want.String())

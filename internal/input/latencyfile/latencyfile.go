@@ -36,7 +36,8 @@ type Options struct {
 	Unit  string // of numbers without one: s, ms or us; if empty, the file's heading decides, or else its format or the median
 	Times string // RoundTrip or OneWay; if empty, the file's heading decides, or else its format
 
-	// FirstGuess guesses a unit as netsim.ReadMatrix does, for plans that do not record theirs.
+	// FirstGuess takes a median of at least 10 for milliseconds and any other for seconds,
+	// for plans that do not record theirs.
 	FirstGuess bool
 }
 

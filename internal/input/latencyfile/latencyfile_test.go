@@ -12,8 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"pgregory.net/rapid"
-
 	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 )
@@ -186,27 +184,6 @@ func TestErrorsNameTheCause(t *testing.T) {
 	}
 }
 
-// TestAgreesWithReadMatrix checks that the files of released plans keep their latencies.
-func TestAgreesWithReadMatrix(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		k := rapid.IntRange(2, 6).Draw(t, "sites")
-		number := rapid.SampledFrom([]string{"0", "0.0", "1", "2", "0.137", "1.234", "9.99", "10", "250.125", "1e-3", "1e-12", "30000"})
-		var text strings.Builder
-		for range k {
-			text.WriteString(strings.Join(rapid.SliceOfN(number, k, k).Draw(t, "row"), "\t") + "\n")
-		}
-		unit := rapid.SampledFrom([]string{"", "s", "ms"}).Draw(t, "unit")
-		want, err := netsim.ReadMatrix(strings.NewReader(text.String()), unitLength(unit))
-		if err != nil {
-			return
-		}
-		f, err := Read([]byte(text.String()), Options{Unit: unit, FirstGuess: true})
-		if err != nil || !reflect.DeepEqual(f.Sites, want) {
-			t.Fatalf("%q: read %+v, %v; want %v", text.String(), f, err, want)
-		}
-	})
-}
-
 func TestPublishedFiles(t *testing.T) {
 	dir, provided := datasets.Folder()
 	if !provided {
@@ -257,4 +234,21 @@ func FuzzRead(f *testing.F) {
 			t.Fatalf("read again as %+v, %v; want %v", again, err, file.Sites)
 		}
 	})
+}
+
+// TestMatricesOfReleasedPlans checks that the files of plans without a recorded unit keep their latencies.
+func TestMatricesOfReleasedPlans(t *testing.T) {
+	const ms = time.Millisecond
+	for text, want := range map[string][][]time.Duration{
+		// 1>3 is measured in one direction only, and 2-3 not at all. The 9 on the diagonal is ignored.
+		"9\t20\t40\n30\t0\t0\n0\t0\t0\n": {{10 * ms, 10 * ms, 20 * ms}, {15 * ms, 15 * ms, 15 * ms}, {20 * ms, 15 * ms, 15 * ms}},
+		"0\t10\n10\t0":                   {{5 * ms, 5 * ms}, {5 * ms, 5 * ms}},
+		"0\t9.5\n9.5\t0":                 {{4750 * ms, 4750 * ms}, {4750 * ms, 4750 * ms}},
+		"0\t1e-12\n1\t0":                 {{time.Microsecond, time.Microsecond}, {500 * ms, 500 * ms}},
+	} {
+		f, err := Read([]byte(text), Options{FirstGuess: true})
+		if err != nil || !reflect.DeepEqual(f.Sites.OneWay, want) {
+			t.Errorf("%q: read %+v, %v; want %v", text, f, err, want)
+		}
+	}
 }

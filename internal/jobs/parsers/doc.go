@@ -82,7 +82,8 @@
 //
 // Unknown elements are kept apart from their neighbours or left out, with a note.
 //
-//   - HTML: The charset comes from a byte-order mark, valid UTF-8 or a declaration, in that order. Embedded styles apply,
+//   - HTML: A file is UTF-8 unless a byte-order mark or a meta element in its first 1,024 bytes names another charset. It is
+//     refused if its bytes contradict that, because the same bytes are different letters in each charset. Embedded styles apply,
 //     except selectors with pseudo-classes or "~", and any after 5 million matches. Nesting over 128 deep is flattened.
 //   - DOCX: Tracked changes are accepted. Footnotes and endnotes become a final list. Numbering other than letters and
 //     Roman numerals becomes digits.

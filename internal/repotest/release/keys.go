@@ -13,6 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
+	"github.com/lifegraph-os/lgos-sim/internal/mutants"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
@@ -50,7 +51,7 @@ func (n Names) AddCatalog() {
 
 // AddKeys adds the keys and kinds of the YAML and JSON files. It writes a scratch file in dir.
 func (n Names) AddKeys(dir string) error {
-	for file, v := range map[string]any{"a scenario": scenarios.Scenario{}, "a mutant": search.Mutant{}, "an explained mutant": search.Explained{}} {
+	for file, v := range map[string]any{"a scenario": scenarios.Scenario{}, "a mutant": mutants.Mutant{}, "an explained mutant": mutants.Explained{}} {
 		n.Add("YAML keys of "+file, keysOf(reflect.TypeOf(v), "yaml", "", nil)...)
 	}
 	addKinds(n, "fault", fault.Kinds(), fault.NewSpec)
@@ -60,7 +61,7 @@ func (n Names) AddKeys(dir string) error {
 		"a record": results.Record{}, "a baseline": results.Baselines{},
 		"bench engine": bench.Table{}, "bench gossip": bench.GossipTable{}, "bench crdt": bench.CRDTTable{}, "bench gpu": bench.GPUTable{},
 		"bench tasks": bench.TasksTable{}, "a join request": setup.JoinRequest{}, "an admission": setup.Admission{},
-		"shrink": search.Shrunk{}, "mutants": search.Report{}, "mutants --auto": search.AutoReport{}, "mutants --shrink": search.ShrinkReport{},
+		"shrink": search.Shrunk{}, "mutants": mutants.Report{}, "mutants --auto": mutants.AutoReport{}, "mutants --shrink": mutants.ShrinkReport{},
 	} {
 		n.Add("JSON keys of "+file, keysOf(reflect.TypeOf(v), "json", "", nil)...)
 	}

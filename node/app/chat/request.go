@@ -53,12 +53,6 @@ func schema(do string) (required, optional []string) {
 	return nil, nil
 }
 
-// Handles reports whether Draft or View handles a request.
-func Handles(do string) bool {
-	required, _ := schema(do)
-	return required != nil
-}
-
 // decode decodes and validates a request. Its errors are shown to the user.
 func decode(do string, body []byte) (*request, error) {
 	r := &request{}

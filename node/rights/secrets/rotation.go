@@ -85,13 +85,8 @@ func (k *Keyring) forwarded(key *dataKey) bool {
 	return k.secrecy() != op.JoinedHistory || key.lasting()
 }
 
-// Owed drafts the shares that give members the keys that they lack and this node has. In a space whose history is secret,
-// those are only the keys of lasting operations.
-func (k *Keyring) Owed(pending []*op.Operation, out *step.Effects) (shares []op.Draft) {
-	return k.OwedIn(func(op.Scope) bool { return true }, pending, out)
-}
-
-// OwedIn is Owed for some scopes.
+// OwedIn drafts the shares that give members the keys of some scopes that they lack and this node has. In a space whose history
+// is secret, those are only the keys of lasting operations.
 func (k *Keyring) OwedIn(wanted func(op.Scope) bool, pending []*op.Operation, out *step.Effects) []op.Draft {
 	return k.OwedBy(k.rosters, wanted, pending, out)
 }
@@ -132,7 +127,7 @@ func (v *pendingView) owed(e *epoch) []op.Draft {
 	return v.draftShares(e, to, false)
 }
 
-// Delay returns a random wait before calling Owed. Every member could respond but one is enough, so one is expected to
+// Delay returns a random wait before calling OwedIn. Every member could respond but one is enough, so one is expected to
 // in the first Round, two in the second, four in the third, and so on (Nonnenmacher and Biersack, "Scalable feedback
 // for large groups", 1999).
 func (k *Keyring) Delay() time.Duration {

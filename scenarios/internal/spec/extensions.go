@@ -167,7 +167,7 @@ func UnionsWith(x Extensions) yamlfile.Unions {
 // CheckerNames returns the names of the built-in checkers and of the scenario's extensions.
 func CheckerNames(s *Scenario) []string {
 	names := append(slices.Clone(builtinCheckers()), results.ScriptCheckers()...)
-	for _, c := range ExtensionsOf(s).Checkers {
+	for _, c := range s.Extensions().Checkers {
 		names = append(names, c.Name)
 	}
 	return names

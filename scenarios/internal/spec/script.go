@@ -21,7 +21,7 @@ func ScriptEnv(s *Scenario) *script.Env {
 			env.MetricSources = append(env.MetricSources, f.Kind())
 		}
 	}
-	for _, c := range ExtensionsOf(s).Checkers {
+	for _, c := range s.Extensions().Checkers {
 		env.MetricSources = append(env.MetricSources, c.Name)
 	}
 	return env
@@ -48,7 +48,7 @@ func placeScript(s *Scenario, doc *yamlfile.Document) {
 // checkScript validates the steps and assertions of a file.
 func checkScript(s *Scenario) error {
 	var added []string
-	for _, c := range ExtensionsOf(s).Checkers {
+	for _, c := range s.Extensions().Checkers {
 		added = append(added, c.Name)
 	}
 	return errors.Join(script.Validate(ScriptEnv(s), s.Steps, s.Assert), script.CheckBounds(s.Assert, added))

@@ -28,9 +28,21 @@ func (r *Reconciler) Repair(now time.Duration, out *step.Effects) (pending bool)
 		} else if s.mayRepair() {
 			s.repair()
 		}
-		pending = s.startNextPull() || log.Waits() || pending
+		if s.startNextPull() || log.Waits() {
+			s.probeBehindPulls()
+			pending = true
+		}
 	}
 	return pending
+}
+
+// probeBehindPulls finds out whether a pull is unanswered because of a queue on this node's link, or because its peer has failed.
+func (s *spaceSync) probeBehindPulls() {
+	for _, p := range s.partners {
+		if p.pull != nil && p.pull.received == 0 {
+			s.g.overlay.ProbeBehind(p.pull.since, s.out)
+		}
+	}
 }
 
 // mayRepair reports whether missing parents may be requested beside the pulls, which may bring them too.

@@ -9,7 +9,7 @@ import (
 
 // One lost packet holds up the whole reliable channel for two round trips. For a very distant peer, even the earliest probe leaves
 // no time for that. A longer timeout would delay noticing every crash at that distance, even on a network that loses nothing.
-// So such a peer also gets heartbeats, and echoes them. Both use the unreliable channel, where a loss holds up nothing.
+// So such a peer also gets heartbeats, and echoes them. Both use the unreliable channel, where a lost packet is not waited for.
 // They would still wait behind a chunk for several round trips, so they count as flow.Voice, which chunks keep away from.
 //
 // The protocol has no frame for this. A heartbeat is a Shuffle without peers, whose path is too long for a walk. Older releases

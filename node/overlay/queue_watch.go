@@ -143,6 +143,14 @@ func (o *Overlay) MayBeQueued(sentAt time.Duration) bool {
 	return o.isLeaf && o.queue.reachedAt < sentAt+proofPeriod && o.now < sentAt+timing.LeafRotation
 }
 
+// ProbeBehind is for a caller that waits because of MayBeQueued. Only the answer to a later probe ends that wait, and a leaf whose
+// link is quiet sends none by itself.
+func (o *Overlay) ProbeBehind(sentAt time.Duration, out *step.Effects) {
+	if o.MayBeQueued(sentAt) && o.now >= max(sentAt, o.queue.probedAt)+proofPeriod {
+		o.probeForQueue(out)
+	}
+}
+
 // IsJammed reports whether a link that may be slow has a queue now, so that whatever can wait must wait. One prompt answer ends that.
 // So does the loss of all peers that could give one, and longestJam.
 //

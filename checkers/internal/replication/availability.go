@@ -297,7 +297,7 @@ func (a *Availability) checkQuorum(x *attempt, due time.Duration, concurrent []*
 		a.props.quorumServes.Check()
 		return
 	}
-	a.props.quorumServes.FailUnless(excuse, x.violation(due).Space(x.Space).Known(a.lateWriteDefect(x, needs, due)),
+	a.props.quorumServes.FailUnless(excuse, x.violation(due).Space(x.Space).Known(a.unservedDefect(x, needs, due)),
 		"host %d did not serve request %d (%s), made at %v in space %s, by %v although it was not cut off from %d of the beacons %v",
 		x.Host, x.ID, x.Kind, x.At, a.History.Truth.Spaces[a.History.SpaceByID[x.Space].Number].Name, due, needs[0].Acks, needs[0].Beacons)
 }

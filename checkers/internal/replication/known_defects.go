@@ -33,6 +33,29 @@ func (a *Availability) incompleteAnswerDefect(x *attempt, hadToDoubt bool) *trut
 	return truth.GapIn(a.History.Truth.Host(x.Host), x.Life, truth.TrustsOldHolders)
 }
 
+// unservedDefect returns the known defect that explains why a request was not served when it was due, or nil.
+func (a *Availability) unservedDefect(x *attempt, needs []*model.PlacementProposal, due time.Duration) *truth.KnownGap {
+	if x.Traits.ReadOnly {
+		return a.deadPullDefect(x, due)
+	}
+	return a.lateWriteDefect(x, needs, due)
+}
+
+// deadPullDefect returns the known defect that explains an unserved read of a permanent leaf that has just lost a peer, or nil.
+func (a *Availability) deadPullDefect(x *attempt, due time.Duration) *truth.KnownGap {
+	const longestWait = time.Minute
+	t := a.History.Truth
+	if !t.Host(x.Host).Leaf {
+		return nil
+	}
+	for i := range t.Hosts {
+		if !t.PathWorks(x.Host, sim.HostID(i+1), truth.Everything, x.At-longestWait, due) {
+			return truth.GapIn(t.Host(x.Host), x.Life, truth.AwaitsDeadPulls)
+		}
+	}
+	return nil
+}
+
 // lateWriteDefect returns the known defect that explains why a write was served only in the round after it was due, or nil.
 func (a *Availability) lateWriteDefect(x *attempt, needs []*model.PlacementProposal, due time.Duration) *truth.KnownGap {
 	const largeBytes = 16 << 10
@@ -41,7 +64,7 @@ func (a *Availability) lateWriteDefect(x *attempt, needs []*model.PlacementPropo
 		isEarlier := o.At < x.At && decode.ToKey(o.Header.Space) == x.Space
 		return isEarlier && len(o.Bytes) >= largeBytes && a.wasKeptFromBeacon(o, needs, x.At)
 	}
-	if x.Traits.ReadOnly || x.served == 0 || x.served > due+t.Node.Round || !slices.ContainsFunc(a.writes, hadToBeFetched) {
+	if x.served == 0 || x.served > due+t.Node.Round || !slices.ContainsFunc(a.writes, hadToBeFetched) {
 		return nil
 	}
 	for _, h := range append([]sim.HostID{x.Host}, needs[0].Beacons...) {

@@ -10,6 +10,7 @@ const (
 	NoSampledAnchors         Gap = "no-sampled-anchors"
 	NeedsNearBeacons         Gap = "needs-near-beacons"
 	StallsOnAncestors        Gap = "stalls-on-ancestors"
+	AwaitsDeadPulls          Gap = "awaits-dead-pulls"
 )
 
 func availabilityDefects() (rows []KnownGap) {
@@ -52,5 +53,10 @@ func availabilityDefects() (rows []KnownGap) {
 		What:       "leaves the link idle for seconds while a beacon fetches a write's large ancestors from the writer",
 		Properties: []string{"availability/quorum-serves"},
 		Instead:    "The write is durable in the next round.",
+	}, KnownGap{
+		Gap: AwaitsDeadPulls, Build: released.V07, FixedIn: "after " + released.V07,
+		What:       "as a permanent leaf, waits up to a minute for a pull from a peer that is cut off, so its quorum reads end as unknown",
+		Properties: []string{"availability/quorum-serves"},
+		Instead:    "A later read is served.",
 	})
 }

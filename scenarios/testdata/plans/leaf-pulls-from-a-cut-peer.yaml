@@ -1,5 +1,5 @@
-# A leaf pulls from a peer that is then cut off. It starts no other pull while that answer may be in its queue, although the beacons
-# answer at once, so its quorum read cannot fetch what they name (availability/quorum-serves).
+# A leaf pulls from a peer that is then cut off. It took the answer for queued, and sent no probe that could refute that, so its
+# quorum read could not fetch what the beacons named (availability/quorum-serves).
 lgos-sim-plan: 1
 seed: 1265153630803497
 nodes: 6

@@ -122,7 +122,7 @@ func TestImportTableIsSeenFailing(t *testing.T) {
 		file, target string
 		allowed      bool
 	}{
-		{"node/step/a.go", "node/op", false}, {"netsim/a.go", "sim", false}, {"netsim/pionnet/a.go", "netsim", true}, {"netsim/a.go", "node/step", false},
+		{"node/step/a.go", "node/op", false}, {"netsim/a.go", "sim", false}, {"netsim/a.go", "node/step", false},
 		{"gpu/a.go", "gpu/device", false}, {"gpu/device/a.go", "gpu", true}, {"gpu/device/a.go", "sim", false}, {"results/a.go", "sim", false},
 		{"node/wire/a.go", "node/step", true}, {"node/wire/a.go", "node/op", false}, {"node/op/a.go", "node/wire", false},
 		{"node/crdt/spec/a.go", "node/crdt", false}, {"node/crdt/spec/a.go", "node/op", false}, {"node/crdt/a.go", "node/crdt/spec", false}, {"node/crdt/a_test.go", "node/crdt/spec", true},

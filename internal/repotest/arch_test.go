@@ -188,7 +188,6 @@ type exception struct{ path, rule, why string }
 
 func exceptions() []exception {
 	return []exception{
-		{"netsim/pionnet", "*", "it drives a real network stack, to check the model"},
 		{"sim/bench", "*", "it measures"},
 		{"sim/worker_pool.go", "*", "the workers of the parallel engine: no result depends on which worker runs which task"},
 		{"sim/checker_pipeline.go", "*", "the checkers see the same events in the same order, and no event depends on them"},

@@ -17,7 +17,7 @@ import (
 	"github.com/pion/webrtc/v4"
 
 	"github.com/lifegraph-os/lgos-sim/netsim"
-	"github.com/lifegraph-os/lgos-sim/netsim/pionnet"
+	"github.com/lifegraph-os/lgos-sim/scenarios/realism/internal/pionnet"
 )
 
 // real makes the call with pion over netsim's links.

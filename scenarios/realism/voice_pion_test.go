@@ -11,8 +11,8 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/netsim"
-	"github.com/lifegraph-os/lgos-sim/netsim/pionnet"
 	"github.com/lifegraph-os/lgos-sim/node/step"
+	"github.com/lifegraph-os/lgos-sim/scenarios/realism/internal/pionnet"
 )
 
 // overPion runs a talk between two of pion's SCTP associations, and returns the waits of the frames that arrived. It leaves out

@@ -174,6 +174,6 @@ func newNetwork(s *Scenario, hosts int, native netsim.HostSet, seed, luck uint64
 	c.TabTimeout = n.TabTimeout
 	c.BurstyDownlinks = n.Downlinks != spec.StrictDownlinks
 	c.Packets = spec.CarriesPackets(n)
-	c.SharedWindow = spec.SharesWindow(n)
+	c.SharedWindow = n.SharesWindow()
 	return netsim.New(c)
 }

@@ -187,8 +187,8 @@ func (r *runner) measurePairs(ctx context.Context, b benchmark, from, to int) ([
 // withModelOf returns a scenario whose unreliable messages bypass the window if they do in the earlier build, so that the gate
 // compares the nodes and not the models of the network.
 func withModelOf(earlier *results.Record, s scenarios.Scenario) scenarios.Scenario {
-	if spec.SharesWindow(&s.Network) && settingOf(earlier, spec.UnreliableKey) == "" {
-		s.Network.Unreliable = spec.BypassWindow
+	if s.Network.SharesWindow() && settingOf(earlier, "unreliable") == "" {
+		s.Network.Unreliable = "bypass"
 	}
 	return s
 }

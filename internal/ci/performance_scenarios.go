@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
@@ -81,7 +80,7 @@ func slowLink() scenarios.Scenario {
 	s := steadyScenario("gate-slow-link", "A phone with 256 kbit/s returns from an outage, in which it and the others have written.", 6, 1,
 		scenarios.Group{Name: "people", Role: "member"}, scenarios.Group{Name: "phone", Count: 1, Role: "member", Up: rate, Down: rate})
 	s.Network.Congestion, s.Network.Transport = true, "webrtc"
-	s.Network.Unreliable = spec.SharedWindow
+	s.Network.Unreliable = "shared"
 	s.Charters = []scenarios.Charter{{Space: "project", Sealed: "shared"}} // or packs would compress the padding
 	for _, group := range []string{"people", "phone"} {
 		s.Work = append(s.Work, scenarios.Work{Spec: &workload.Broadcasts{

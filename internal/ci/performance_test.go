@@ -12,7 +12,6 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/pagetest"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
-	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/search"
 )
 
@@ -154,14 +153,14 @@ func TestPerformanceBlame(t *testing.T) {
 }
 
 func TestComparisonKeepsTheEarlierModel(t *testing.T) {
-	knowing := &results.Record{Settings: []results.Setting{{Name: spec.UnreliableKey, Value: spec.SharedWindow}}}
+	knowing := &results.Record{Settings: []results.Setting{{Name: "unreliable", Value: "shared"}}}
 	for earlier, shares := range map[*results.Record]bool{{}: false, knowing: true} {
-		if s := withModelOf(earlier, slowLink()); spec.SharesWindow(&s.Network) != shares {
+		if s := withModelOf(earlier, slowLink()); s.Network.SharesWindow() != shares {
 			t.Errorf("after a run with the settings %v, the network is %+v", earlier.Settings, s.Network)
 		}
 	}
 	text, err := slowLink().YAML()
-	if err != nil || strings.Contains(string(text), spec.UnreliableKey) {
+	if err != nil || strings.Contains(string(text), "unreliable") {
 		t.Errorf("v0.7 would refuse this file (%v):\n%s", err, text)
 	}
 }

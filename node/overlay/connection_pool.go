@@ -187,7 +187,7 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 	for i := len(o.links) - 1; i >= 0; i-- {
 		switch l := o.links[i]; {
 		case !l.up:
-		case l.Version == 0 && o.now >= l.since+helloTimeout, l.probedAt > 0 && o.now >= l.probedAt+o.probeTimeout()+l.probeLead:
+		case l.Version == 0 && o.now >= l.since+helloTimeout, o.hasMissedProbe(l):
 			o.closeLink(l, true, out)
 		case len(l.active) > 0 || o.isLeaf && len(l.bridged) > 0 && l.AnswersProbes():
 			o.probeIfQuiet(l, out)
@@ -202,6 +202,19 @@ func (o *Overlay) maintainLinks(out *step.Effects) {
 	if !o.isLeaf {
 		o.dialAnchors(out)
 	}
+}
+
+// hasMissedProbe reports whether a link's peer has not answered a liveness probe in time. The answer may wait behind the data that
+// the same peer is sending on another connection. That one must be from the same boot, or this link would be dead indeed.
+func (o *Overlay) hasMissedProbe(l *Link) bool {
+	if l.probedAt == 0 || o.now < l.probedAt+o.probeTimeout()+l.probeLead {
+		return false
+	}
+	isAhead := func(other *Link) bool {
+		isSameBoot := other.Peer == l.Peer && other.since <= l.lastHeard
+		return isSameBoot && min(other.lastHeard, other.StreamedAt) > l.probedAt
+	}
+	return o.now >= l.probedAt+timing.LongestWait || !slices.ContainsFunc(o.links, isAhead)
 }
 
 // probeTimeout returns how long a quiet peer has for its answer. At a leaf, one large packet of another peer may be crossing the

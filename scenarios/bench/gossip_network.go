@@ -59,7 +59,7 @@ func networkModel(s *scenarios.Scenario) string {
 	if hasUnequalRates(s) {
 		words = append(words, "own rates")
 	}
-	if spec.SharesWindow(&s.Network) {
+	if s.Network.SharesWindow() {
 		words = append(words, sharedWindow)
 	}
 	if model, _ := congestionNames(&s.Network); model != "" {
@@ -88,7 +88,7 @@ func describeNetwork(s *scenarios.Scenario) string {
 		limits = "the scenario's rates"
 	}
 	_, control := congestionNames(n)
-	if n.Congestion && !spec.SharesWindow(n) {
+	if n.Congestion && !n.SharesWindow() {
 		control += ", which unreliable messages bypass"
 	}
 	jitter := fmt.Sprintf("%.4g %%", 100*n.Jitter)

@@ -50,7 +50,7 @@ const UnreliableKey = "unreliable"
 func UnreliableModels() []string { return []string{SharedWindow, BypassWindow} }
 
 // SharesWindow reports whether a network's unreliable messages wait for the congestion window.
-func SharesWindow(n *Network) bool { return n.Congestion && n.Unreliable == SharedWindow }
+func (n *Network) SharesWindow() bool { return n.Congestion && n.Unreliable == SharedWindow }
 
 // defaultUnreliable returns the model that a user gets without naming one.
 func defaultUnreliable(n *Network) string {

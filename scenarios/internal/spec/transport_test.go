@@ -122,7 +122,7 @@ func TestUnreliable(t *testing.T) {
 			t.Fatal(err)
 		}
 		again, err := readText(string(text))
-		if err != nil || SharesWindow(&s.Network) != c.shares || SharesWindow(&again.Network) != c.shares {
+		if err != nil || s.Network.SharesWindow() != c.shares || again.Network.SharesWindow() != c.shares {
 			t.Errorf("%+v: got %+v after printing: %v", c, again.Network, err)
 		}
 	}

@@ -167,6 +167,9 @@ func (s *Store) Send(peer step.Addr, log *journal.Log, topic string, body []byte
 
 // sendOrQueue sends a frame at once unless others wait for the same peer, whose answers would then seem lost.
 func (s *Store) sendOrQueue(f outgoing) bool {
+	if f.isBlock() && s.renewWaiting(f.peer, f.log, f.body) { // with two connections, a reader can take a waiting block for lost
+		return true
+	}
 	waiting := s.waitingFor(f.peer, f.log)
 	if waiting == 0 && !s.yields(f) && s.transmit(f) {
 		return true
@@ -210,9 +213,14 @@ func (s *Store) send(peer step.Addr, log *journal.Log, body []byte) bool {
 // sendRepeated is send for a frame that is repeated until it is answered. If a copy still waits, it only renews that one, or the
 // link would get the copies of all rounds at once.
 func (s *Store) sendRepeated(peer step.Addr, log *journal.Log, body []byte) bool {
+	return s.renewWaiting(peer, log, body) || s.send(peer, log, body)
+}
+
+// renewWaiting lets an equal frame wait longer, and reports whether there is one.
+func (s *Store) renewWaiting(peer step.Addr, log *journal.Log, body []byte) bool {
 	i := slices.IndexFunc(s.outbox, func(x outgoing) bool { return x.peer == peer && x.log == log && bytes.Equal(x.body, body) })
 	if i < 0 {
-		return s.send(peer, log, body)
+		return false
 	}
 	s.outbox[i].until = max(s.outbox[i].until, s.Host.Now()+chunkTimeout)
 	return true

@@ -57,11 +57,12 @@ func (k *Keyring) withholds(s share, e *epoch) bool {
 	})
 }
 
-// followsChangeOfRights reports whether only other shares lie between a share and a change of rights in its author's chain.
+// followsChangeOfRights reports whether only other shares lie between a share and a change of rights in its author's chain. The
+// author must have learned nothing meanwhile: it has forwarded keys only to the users that it knew at the change.
 func (k *Keyring) followsChangeOfRights(s share) bool {
 	for o := k.Log.Op(s.index); ; {
 		previous, stored := k.Log.Get(o.Prev)
-		if !stored {
+		if !stored || len(o.Deps) > 0 {
 			return false
 		}
 		o = previous.Op

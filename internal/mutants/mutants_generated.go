@@ -226,11 +226,14 @@ func firstSavedFailure(out string) (first *savedFailure, err error) {
 		return nil, err
 	}
 	for _, dir := range dirs {
+		number, err := strconv.Atoi(dir[strings.LastIndex(dir, "-")+1:])
+		if err != nil { // no run's folder; a sweep that is killed at its limit leaves its claim behind
+			continue
+		}
 		record, err := results.Load(dir)
 		if err != nil {
 			return nil, err
 		}
-		number, _ := strconv.Atoi(dir[strings.LastIndex(dir, "-")+1:])
 		grade := record.Grade()
 		if grade.Outcome == results.Fail && (first == nil || number < first.number) {
 			first = &savedFailure{number, dir, results.Attribute(grade.Name, grade.Why), record.Events}

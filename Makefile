@@ -126,7 +126,7 @@ test-all: ## make test with the slow tests, and every build and mutant (RESUME=1
 	@scripts/test.sh all
 
 # The packages with files that only a build for a browser compiles.
-TAB_PACKAGES = ./node/browser/wasm ./internal/runner ./internal/runner/tab ./internal/jobs/sandbox ./internal/jobs/worker
+TAB_PACKAGES = ./node/browser/wasm ./internal/jobs/runner ./internal/jobs/runner/tab ./internal/jobs/sandbox ./internal/jobs/worker
 
 check-format:
 	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }

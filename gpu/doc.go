@@ -8,7 +8,7 @@
 //     floating point.
 //  2. Add its CPU code to gpu/device/cpu.go, without calling the reference. Add the check of its elements to validate.go,
 //     and its inputs for the self-test to selftest_cases.go.
-//  3. If it is iterable or needs a tolerance, say so in internal/runner/kernels.go.
+//  3. If it is iterable or needs a tolerance, say so in internal/jobs/runner/kernels.go.
 //  4. Add a known result and invalid inputs to gpu/gpu_test.go, and edge cases to gpu/device/shapes_test.go.
 //  5. Run "go test ./internal/live/jobs -run Abilities -update", so that tabs announce it.
 //

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"

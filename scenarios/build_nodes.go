@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/deviceprofile"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/internal/run/sigcache"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
 	"github.com/lifegraph-os/lgos-sim/node"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"

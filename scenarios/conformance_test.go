@@ -11,7 +11,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
 	"github.com/lifegraph-os/lgos-sim/internal/input/conformance"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -1,7 +1,7 @@
 package scenarios
 
 import (
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/node/ingest"
 )
 

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/internal/measure/requestlog"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/sim"

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
 )
 
 // namedEmbedding returns the model that a scenario names for text.embed, or nil.

@@ -13,9 +13,9 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/internal/models"
 	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"

@@ -5,7 +5,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/external"
 	"github.com/lifegraph-os/lgos-sim/internal/output/cbortext"
-	"github.com/lifegraph-os/lgos-sim/internal/output/idname"
+	"github.com/lifegraph-os/lgos-sim/internal/run/idname"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

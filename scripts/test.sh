@@ -94,7 +94,7 @@ stage_unit() {
   fi
   local packages
   # The slowest packages start first, so that none runs alone at the end.
-  packages=$(go list ./scenarios/tests ./scenarios ./cmd/lgos-sim ./internal/runner ./internal/live/browsertest ./scenarios/search ./scenarios/search/fleet \
+  packages=$(go list ./scenarios/tests ./scenarios ./cmd/lgos-sim ./internal/jobs/runner ./internal/live/browsertest ./scenarios/search ./scenarios/search/fleet \
     ./scenarios/view ./... | grep -vE '/(scenarios/determinism|internal/repotest/doctest|internal/repotest/release(/.*)?)$') || return
   if [ "$mode" = all ]; then
     packages=$(grep -vxFf <(echo none; passed_packages) <<<"$packages") || return 0

@@ -23,7 +23,7 @@ pack() {
   publish "$work/$2.wasm.gz" "$2.wasm.gz"
 }
 
-GOOS=js GOARCH=wasm go build -tags tab,lean -trimpath -buildvcs=false -ldflags='-s -w' -o "$work/runner.wasm" ./internal/runner/tab
+GOOS=js GOARCH=wasm go build -tags tab,lean -trimpath -buildvcs=false -ldflags='-s -w' -o "$work/runner.wasm" ./internal/jobs/runner/tab
 pack "$work/runner.wasm" runner
 pack "$(go list -m -f '{{.Dir}}' github.com/klippa-app/go-pdfium)/internal/pdfium_wasm/pdfium.wasm" pdfium
 pack "$modules/onnxruntime-web/dist/ort-wasm-simd-threaded.wasm" onnxruntime

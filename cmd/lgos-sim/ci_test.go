@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/lifegraph-os/lgos-sim/internal/ci"
-	"github.com/lifegraph-os/lgos-sim/internal/mutants"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/lifegraph-os/lgos-sim/internal/mutants"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/mutants"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )

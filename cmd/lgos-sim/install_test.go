@@ -110,7 +110,7 @@ func TestDistScript(t *testing.T) {
 		writeScripts(t, root, map[string]string{
 			"scripts/dist.sh": string(script), "scripts/setup.sh": fmt.Sprintf("#!/bin/sh\nexit %d", c.setupExit),
 			"scripts/web.sh": "#!/bin/sh\nif [ \"$1\" = pack ]; then : >\"$2/app.js.br\"; else mkdir bin/web && : >bin/web/index.html; fi",
-			"README.md": "", "scripts/lgos.service": "",
+			"README.md":      "", "scripts/lgos.service": "",
 			"scenarios/examples/chat.yaml": "", "scenarios/examples/external/dist/gun.js": "",
 			"docs/guide/install.md": "", "third_party/ort/libonnxruntime.so.1": "",
 			"bin/git": "#!/bin/sh\ncase $1 in rev-parse) echo 0123456789abcdef ;; describe) exit 1 ;; esac",

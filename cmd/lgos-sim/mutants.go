@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/mutants"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/mutants"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/lifegraph-os/lgos-sim/internal/output/idname"
 	"github.com/lifegraph-os/lgos-sim/internal/output/traceevent"
 	"github.com/lifegraph-os/lgos-sim/internal/realrun"
+	"github.com/lifegraph-os/lgos-sim/internal/run/idname"
 	"github.com/lifegraph-os/lgos-sim/scenarios"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/lifegraph-os/lgos-sim/internal/ci/trend"
 	"github.com/lifegraph-os/lgos-sim/internal/output/derived"
-	"github.com/lifegraph-os/lgos-sim/internal/output/trend"
 )
 
 const maxTrendCommits = 1000

@@ -133,7 +133,7 @@ func TestImportTableIsSeenFailing(t *testing.T) {
 		{"node/internal/apps/chat/a.go", "node/internal/apps/hub", false}, {"node/internal/apps/hub/a.go", "node/internal/apps/chat", false},
 		{"node/node.go", "node/app/chat", true}, {"node/node.go", "sim", false}, {"node/node.go", "node/crdt/spec", false},
 		{"sim/world.go", "node/step", true}, {"sim/world.go", "node/op", false}, {"sim/world.go", "sim/fault", false}, {"sim/fault/a.go", "sim", true}, {"sim/fault/a.go", "node", false},
-		{"internal/runner/a.go", "gpu/device", true}, {"internal/runner/a.go", "node/agent", true}, {"internal/runner/a.go", "node/op", false}, {"sim/byzantine/a.go", "node/op", true}, {"sim/byzantine/a.go", "checkers", false},
+		{"internal/jobs/runner/a.go", "gpu/device", true}, {"internal/jobs/runner/a.go", "node/agent", true}, {"internal/jobs/runner/a.go", "node/op", false}, {"sim/byzantine/a.go", "node/op", true}, {"sim/byzantine/a.go", "checkers", false},
 		{"checkers/a.go", "sim", true}, {"checkers/a.go", "node/op", false}, {"checkers/a.go", "node/wire", false}, {"checkers/a.go", "node/crdt/spec", true}, {"checkers/a.go", "gpu", true}, {"checkers/a.go", "gpu/device", false},
 		{"checkers/a.go", "checkers/internal/authz", true}, {"checkers/internal/authz/a.go", "checkers/internal/model", true}, {"checkers/internal/authz/a.go", "node/rights", false},
 		{"checkers/internal/authz/a.go", "checkers/internal/delivery", false}, {"checkers/internal/authz/a_test.go", "checkers/internal/delivery", false},

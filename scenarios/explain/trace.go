@@ -7,8 +7,8 @@ import (
 	"unsafe"
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
-	"github.com/lifegraph-os/lgos-sim/internal/output/idname"
 	"github.com/lifegraph-os/lgos-sim/internal/run/clientlog"
+	"github.com/lifegraph-os/lgos-sim/internal/run/idname"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"

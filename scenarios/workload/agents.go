@@ -16,7 +16,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/explicit"
 	"github.com/lifegraph-os/lgos-sim/internal/input/suggest"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/sim"
 )

@@ -34,19 +34,19 @@
 - defence: An agent's instructions and its work on memory cost fuel.
   file: internal/jobs/sandbox/meter.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
-  test: internal/runner.TestFuelIsExact
+  test: internal/jobs/runner.TestFuelIsExact
 - defence: An agent's memory and call depth are limited.
   file: internal/jobs/sandbox/meter.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
-  test: internal/runner.TestHostileAgentsAreContained
+  test: internal/jobs/runner.TestHostileAgentsAreContained
 - defence: A module may import only the host calls and the WASI stubs.
   file: internal/jobs/sandbox/module.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
-  test: internal/runner.TestHostileAgentsAreContained
+  test: internal/jobs/runner.TestHostileAgentsAreContained
 - defence: A module cannot reach the variables that meter it.
   file: internal/jobs/sandbox/meter.go
   untested: The sandbox is outside the simulation, where an agent that it fails to stop hangs the run or crashes the process.
-  test: internal/runner.TestMeteringIsOutOfReach
+  test: internal/jobs/runner.TestMeteringIsOutOfReach
 - defence: A node runs at most 16 agents at once.
   file: node/internal/agents/request.go
   untested: No scenario starts that many at one host.

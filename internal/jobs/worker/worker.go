@@ -1,6 +1,6 @@
 //go:build tab
 
-// Package worker calls the functions that node/browser/jobs/worker.ts gives to the program in internal/runner/tab.
+// Package worker calls the functions that node/browser/jobs/worker.ts gives to the program in internal/jobs/runner/tab.
 package worker
 
 import (

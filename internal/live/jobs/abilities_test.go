@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
 )
 
 var update = flag.Bool("update", false, "rewrite node/browser/jobs/abilities.json")

@@ -5,7 +5,7 @@
 // the node's store shares. A model runs on WebGPU if the adapter is not emulated; Settings can force either device. It
 // falls back to the CPU after a failure.
 //
-// In TestTab of internal/runner, imports and agents give the same bytes and fuel as on a native node. Embeddings are within 4 ×
+// In TestTab of internal/jobs/runner, imports and agents give the same bytes and fuel as on a native node. Embeddings are within 4 ×
 // 10⁻⁷, and generated texts are the same. Of the models, that test runs only embeddings on WebGPU, unless given "-args
 // -generate-on-webgpu".
 package jobs

@@ -13,7 +13,7 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/checkers"
 	"github.com/lifegraph-os/lgos-sim/internal/live/setup"
-	"github.com/lifegraph-os/lgos-sim/internal/mutants"
+	"github.com/lifegraph-os/lgos-sim/internal/measure/mutants"
 	"github.com/lifegraph-os/lgos-sim/netsim"
 	"github.com/lifegraph-os/lgos-sim/results"
 	"github.com/lifegraph-os/lgos-sim/scenarios"

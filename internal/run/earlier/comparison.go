@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/lifegraph-os/lgos-sim/internal/output/idname"
+	"github.com/lifegraph-os/lgos-sim/internal/run/idname"
 	"github.com/lifegraph-os/lgos-sim/internal/run/tracepeer"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/results"

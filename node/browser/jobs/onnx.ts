@@ -1,4 +1,4 @@
-// Runs ONNX graphs on ONNX Runtime Web. The other side is internal/runner/tab/models.go.
+// Runs ONNX graphs on ONNX Runtime Web. The other side is internal/jobs/runner/tab/models.go.
 
 import * as onCPU from "onnxruntime-web/wasm";
 import * as onGPU from "onnxruntime-web/webgpu";

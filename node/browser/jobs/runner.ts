@@ -1,7 +1,7 @@
 // Carries out the node's Run effects. Only this file and its imports are in the page's bundle: the code that computes is
 // downloaded by a worker, when a job first needs it. See docs/lgos/browser-jobs.md.
 //
-// The workers run internal/runner, compiled for js/wasm with the build tag tab.
+// The workers run internal/jobs/runner, compiled for js/wasm with the build tag tab.
 //
 //   - A crash or a missing file gives an error instead of a result. Memory that the browser denies counts as reaching the
 //     module's limit.

@@ -1,4 +1,4 @@
-// A worker of the runner. It starts the Go program in internal/runner/tab, which computes the jobs with the code of the native
+// A worker of the runner. It starts the Go program in internal/jobs/runner/tab, which computes the jobs with the code of the native
 // runner, and gives it the browser's WebAssembly engine, WebGPU and ONNX Runtime Web.
 
 import "go-wasm-exec";

@@ -7,13 +7,13 @@ import (
 
 // TestBlindMutants checks that the bugs which measure the search still apply, and that only generated runs take them.
 func TestBlindMutants(t *testing.T) {
-	const dir = "../../checkers/testdata/blind"
+	const dir = "../../../checkers/testdata/blind"
 	list, err := Folder(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, m := range list {
-		if _, why := m.apply("../.."); why != "" {
+		if _, why := m.apply("../../.."); why != "" {
 			t.Errorf("%s: %s", m.Name, why)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/sim/byzantine"
 )
 
-const root, mutantsDir = "../..", "../../checkers/mutants"
+const root, mutantsDir = "../../..", "../../../checkers/mutants"
 
 // committedMutants reads the folder once, because that takes seconds. Callers must not change the list.
 var committedMutants = sync.OnceValues(func() ([]Mutant, error) { return Folder(mutantsDir) })

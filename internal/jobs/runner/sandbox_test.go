@@ -9,8 +9,8 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
-	"github.com/lifegraph-os/lgos-sim/internal/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 )
 

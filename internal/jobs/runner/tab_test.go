@@ -21,7 +21,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/input/datasets"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/parsers/samples"
-	"github.com/lifegraph-os/lgos-sim/internal/runner/internal/hostile"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 	"github.com/lifegraph-os/lgos-sim/node/agent/guest"

@@ -11,9 +11,9 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/gpu"
 	"github.com/lifegraph-os/lgos-sim/gpu/device"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/worker"
 	"github.com/lifegraph-os/lgos-sim/internal/models/modelstore"
-	"github.com/lifegraph-os/lgos-sim/internal/runner"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 )
 

@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/agents"
+	"github.com/lifegraph-os/lgos-sim/internal/jobs/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/internal/jobs/sandbox"
-	"github.com/lifegraph-os/lgos-sim/internal/runner/internal/hostile"
 	"github.com/lifegraph-os/lgos-sim/node/agent"
 )
 

@@ -20,7 +20,7 @@ func TestSchemaIsItsEdits(t *testing.T) {
 	}
 	defer os.RemoveAll(w.Temp)
 	w.cpu = 2e9
-	p, err := w.open("internal/mutants/testdata/schema")
+	p, err := w.open("internal/measure/mutants/testdata/schema")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ func buildWeb(t *testing.T) string {
 		`--log-level=warning --outdir="$0" node/browser/jobs/runner.ts`
 	folder := t.TempDir()
 	cmd := exec.CommandContext(t.Context(), "bash", "-c", script, folder)
-	cmd.Dir = "../.."
+	cmd.Dir = "../../.."
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
@@ -53,7 +53,7 @@ func openTab(t *testing.T, folder string, flags ...string) *tab {
 	b := &tab{T: t, native: New(device.NewCPU()), options: map[string]any{}, folder: folder, overrides: map[string]http.HandlerFunc{}}
 	server := httptest.NewServer(b.handler())
 	t.Cleanup(server.Close)
-	library, err := filepath.Abs("../../third_party/playwright-core/index.js")
+	library, err := filepath.Abs("../../../third_party/playwright-core/index.js")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,6 @@ package netsim
 import (
 	"math"
 	"slices"
-	"strconv"
 	"testing"
 )
 
@@ -51,11 +50,4 @@ func kolmogorov(t *testing.T, what string, sample []float64, cdf func(x float64)
 	}
 }
 
-func quantile(sample []float64, q float64) float64 {
-	slices.Sort(sample)
-	return sample[int(q*float64(len(sample)-1))]
-}
-
 func normalCDF(x float64) float64 { return math.Erfc(-x/math.Sqrt2) / 2 }
-
-func formatFloat(x float64) string { return strconv.FormatFloat(x, 'g', 6, 64) }

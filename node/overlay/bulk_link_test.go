@@ -14,7 +14,8 @@ import (
 func dialBulkLink(t *testing.T, r *rig, l *Link) *Link {
 	t.Helper()
 	before := len(r.links)
-	if r.BulkLink(l, &r.out) != nil || r.BulkLink(l, &r.out) != nil || len(r.links) != before+1 {
+	first, second := r.BulkLink(l, &r.out), r.BulkLink(l, &r.out)
+	if first != nil || second != nil || len(r.links) != before+1 {
 		t.Fatalf("chunks must wait for one dial (want %d links, got %d)", before+1, len(r.links))
 	}
 	for _, k := range r.links {

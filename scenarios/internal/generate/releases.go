@@ -1,6 +1,7 @@
 package generate
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 	"strconv"
@@ -110,13 +111,17 @@ func announcesMinimum(s *spec.Scenario) bool {
 func (x *draft) oldestRelease(s *spec.Scenario) uint8 {
 	oldest := nodeRelease(x.Version)
 	for _, g := range s.Groups {
-		if g.Build != "" {
-			oldest = min(oldest, x.old.kernel)
-		} else if g.Kernel != 0 {
-			oldest = min(oldest, g.Kernel)
-		}
+		oldest = min(oldest, x.releaseOf(&g))
 	}
 	return oldest
+}
+
+// releaseOf returns the release with which a group's hosts begin.
+func (x *draft) releaseOf(g *spec.Group) uint8 {
+	if g.Build != "" {
+		return x.old.kernel
+	}
+	return cmp.Or(g.Kernel, nodeRelease(x.Version))
 }
 
 // releaseNeededBy returns the oldest release that has all that a group's hosts do.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
+	"github.com/lifegraph-os/lgos-sim/node/wire"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 	"github.com/lifegraph-os/lgos-sim/sim/fault"
@@ -188,7 +189,9 @@ func (x *focusedDraft) hub() {
 		x.Require(needs.Beacons)
 		x.then(func(s *spec.Scenario) {
 			beacons := groupNamed(s, needs.BeaconGroup)
-			beacons.Service, beacons.Role = true, "member"
+			if x.releaseOf(beacons) >= wire.V4 { // older ones run no services
+				beacons.Service, beacons.Role = true, "member"
+			}
 		})
 	}
 }

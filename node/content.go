@@ -106,6 +106,7 @@ func (h contentHost) Upload(peer step.Addr) *flow.Path {
 	return nil
 }
 
+func (h contentHost) Pace() flow.Pace        { return h.n.overlay.Pace() }
 func (h contentHost) Uplink() *flow.Access   { return h.n.overlay.Uplink() }
 func (h contentHost) Downlink() *flow.Access { return h.n.overlay.Downlink() }
 

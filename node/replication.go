@@ -49,7 +49,7 @@ func (n *Node) bootReplication(disk []step.Record) {
 		return
 	}
 	n.quorums = replica.NewQuorums(replica.Host{
-		Links: n.overlay, Random: n.random, Self: cfg.Beacon, Limits: n.limits, Carried: n.broadcast.Carried, Uplink: n.overlay.Uplink(), Leaf: n.overlay,
+		Links: n.overlay, Random: n.random, Self: cfg.Beacon, Limits: n.limits, Carried: n.broadcast.Carried,
 		Person: n.keys.Identity, Owner: n.owns, ByOwner: n.rights.ByOwner, Author: n.author, Durable: n.onDurable, Withheld: n.isWithheld,
 		Checkpoints: n.rights.Checkpoints, ByFormerOwner: n.rights.ByFormerOwner,
 		Compare: func(l *overlay.Link, space op.SpaceID) { n.reconciler.Greet(l, space, n.now.Mono, n.out) },

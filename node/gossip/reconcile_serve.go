@@ -69,7 +69,7 @@ func (s *spaceSync) onPull(p *partner, f *wire.Pull) {
 		s.turnAway(p, f)
 		return
 	}
-	x.isAdmitted = s.g.overlay.IsDraining()
+	x.isAdmitted = s.g.overlay.Pace().NoRivals
 	if lacks, ok := s.log.Beyond(f.Heads, f.Count); ok {
 		s.startSending(p, lacks)
 		return

@@ -239,7 +239,7 @@ func (s *spaceSync) hasPackUnderWay(p *partner) bool {
 // once, before it can know that its link is slow. Each would take a whole copy of the backlog, while its writes get one share of the link.
 // A requester that has waited for its turn keeps it, or a peer could starve it with small pulls.
 func (s *spaceSync) mustYield(p *partner) bool {
-	if p.server.isAdmitted || !s.g.overlay.IsDraining() {
+	if p.server.isAdmitted || !s.g.overlay.Pace().NoRivals {
 		return false
 	}
 	return slices.ContainsFunc(s.partners, func(q *partner) bool {

@@ -29,7 +29,7 @@ func (o *Overlay) NoteUnstored() { o.unstoredAt = o.now }
 func (o *Overlay) NoteStored() {
 	o.NoteBacklog()
 	o.storedAt = o.now
-	if o.access.up.IsOutrun() {
+	if o.Pace().Chained {
 		o.access.up.AssumeSlow(o.now)
 	}
 }
@@ -37,9 +37,9 @@ func (o *Overlay) NoteStored() {
 // IsStoring reports whether the node is a leaf whose backlog of writes is being stored, so that others can get them from those peers.
 func (o *Overlay) IsStoring() bool { return o.isLeaf && o.isRecent(o.storedAt) }
 
-// IsDraining reports whether the node has been busy with a backlog for a while, and its own writes are still not stored. A fast link
+// isDraining reports whether the node has been busy with a backlog for a while, and its own writes are still not stored. A fast link
 // would have carried them by now.
-func (o *Overlay) IsDraining() bool {
+func (o *Overlay) isDraining() bool {
 	return !o.cfg.Static && o.hasBacklog() && o.now >= o.busySince+proofPeriod && o.isRecent(o.unstoredAt)
 }
 

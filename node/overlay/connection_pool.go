@@ -87,16 +87,15 @@ func (o *Overlay) Heard(l *Link, out *step.Effects) bool {
 	if !o.hasMembership() || l.frames.take(o.now, frameInterval, frameBurst) {
 		return true
 	}
-	n := out.Note(step.NoteDropped)
-	n.Peer, n.Text = l.Peer, "too many frames"
+	noteDropped(l, "too many frames", 0, out)
 	o.closeLink(l, false, out)
 	return false
 }
 
-// LinkTo returns the link on which a peer was last heard, which may not be open yet, or nil if there is none. A bulk link comes last.
+// LinkTo returns the link on which a peer was last heard, which may not be open yet, or nil if there is none.
 func (o *Overlay) LinkTo(p step.Addr) (link *Link) {
 	for _, l := range o.links {
-		if l.Peer == p && (link == nil || link.isBulk || !l.isBulk && l.lastHeard > link.lastHeard) {
+		if l.Peer == p && (link == nil || l.outranks(link)) {
 			link = l
 		}
 	}
@@ -158,6 +157,11 @@ func (o *Overlay) evictIdlest(out *step.Effects) {
 	if idlest != nil {
 		o.closeLink(idlest, false, out)
 	}
+}
+
+// refusesLegacyPeer reports whether a link must not stay open to a peer on an older release, which would be a neighbour for good.
+func (o *Overlay) refusesLegacyPeer(l *Link) bool {
+	return len(l.Shared) == 0 || o.tooManyLegacyPeers(l) || o.dialedForWalk(l) || o.dialedForVisit(l)
 }
 
 // tooManyLegacyPeers reports whether an inbound peer on an older release exceeds the limit for such peers, which cannot

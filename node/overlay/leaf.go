@@ -66,7 +66,7 @@ func (o *Overlay) rejoinIfCaughtUp(out *step.Effects) {
 		o.queuedAt = o.now
 	}
 	switch {
-	case q.promptAt >= o.queuedAt+o.linger && !o.IsDraining(), o.now >= o.leafSince+timing.LeafStay:
+	case q.promptAt >= o.queuedAt+o.linger && !o.isDraining(), o.now >= o.leafSince+timing.LeafStay:
 		o.rejoin(out)
 	case o.now >= q.probedAt+proofPeriod:
 		o.probeForQueue(out)

@@ -142,7 +142,7 @@ func TestBacklogAwaitsTheAnswerOfADistantPeer(t *testing.T) {
 	for i := range 15 {
 		r.NoteBacklog()
 		r.NoteUnstored()
-		if r.IsDraining() {
+		if r.isDraining() {
 			r.Probe(near, &r.out)
 		}
 		if _, changed := r.runUntilChange(time.Second); changed {

@@ -77,6 +77,11 @@ func (l *Link) roundTripBound() time.Duration {
 	return l.firstFrameDelay
 }
 
+// outranks reports whether a link is a better way to its peer than another. A bulk link comes last.
+func (l *Link) outranks(other *Link) bool {
+	return other.isBulk || !l.isBulk && l.lastHeard > other.lastHeard
+}
+
 // evictionScore ranks links for eviction. A link that has delivered only a Hello ages faster; otherwise connection
 // squatters would push out the peers that use this node as an anchor.
 func (l *Link) evictionScore(now time.Duration) time.Duration {

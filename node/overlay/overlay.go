@@ -273,11 +273,7 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 	} else {
 		o.onIncompatible(l.Peer, h, out)
 	}
-	if !ok || v < wire.V3 && (len(l.Shared) == 0 || o.tooManyLegacyPeers(l) || o.dialedForWalk(l)) {
-		o.closeLink(l, false, out)
-		return false
-	}
-	if v < wire.V3 && o.dialedForVisit(l) {
+	if !ok || v < wire.V3 && o.refusesLegacyPeer(l) {
 		o.closeLink(l, false, out)
 		return false
 	}
@@ -300,18 +296,11 @@ func (o *Overlay) Hello(l *Link, h *wire.Hello, out *step.Effects) bool {
 // slot. It reports whether it closed any.
 func (o *Overlay) Expire(now time.Duration, out *step.Effects) bool {
 	before := len(o.links)
-	o.links = slices.DeleteFunc(o.links, func(l *Link) bool {
-		expired := !o.hasMembership() && l.up && l.Version == 0 && now >= l.since+helloTimeout
-		if expired {
-			o.cfg.Dialer.Close(l.Conn, out)
-			n := out.Note(step.NoteDropped)
-			n.Peer, n.Text = l.Peer, "no greeting"
+	for _, l := range slices.Clone(o.links) {
+		if !o.hasMembership() && l.up && l.Version == 0 && now >= l.since+helloTimeout {
+			o.closeLink(l, true, out)
+			noteDropped(l, "no greeting", 0, out)
 		}
-		return expired
-	})
-	o.conns = o.conns[:0]
-	for _, l := range o.links {
-		o.conns = append(o.conns, l.Conn)
 	}
 	return len(o.links) < before
 }

@@ -16,7 +16,7 @@ type access struct{ up, down flow.Access }
 
 // paths are the two directions of a link. Most links carry no transfer, so each is nil until it is used.
 type paths struct {
-	access   *access // nil for a link that no overlay has made
+	access   *access
 	up, down *flow.Path
 	probe    *flow.Request // the last one
 	grant    *flow.Request // the probe that granted a slot, until the peer has reacted to it
@@ -27,17 +27,10 @@ type paths struct {
 	hadQuietProbe bool        // one has been answered that cannot have met a queue on the node's own link
 }
 
-func (p *paths) ensureAccess() *access {
-	if p.access == nil {
-		p.access = &access{}
-	}
-	return p.access
-}
-
 // Upload returns the path for requests that carry data to the peer.
 func (l *Link) Upload() *flow.Path {
 	if l.paths.up == nil {
-		l.paths.up = flow.NewPath(&l.paths.ensureAccess().up, l.Peer)
+		l.paths.up = flow.NewPath(&l.paths.access.up, l.Peer)
 	}
 	return l.paths.up
 }
@@ -45,7 +38,7 @@ func (l *Link) Upload() *flow.Path {
 // Download returns the path for requests whose answers carry data from the peer.
 func (l *Link) Download() *flow.Path {
 	if l.paths.down == nil {
-		l.paths.down = flow.NewPath(&l.paths.ensureAccess().down, l.Peer)
+		l.paths.down = flow.NewPath(&l.paths.access.down, l.Peer)
 	}
 	return l.paths.down
 }

@@ -80,7 +80,9 @@ func (o *Overlay) mode() flow.Mode {
 }
 
 // Pace returns what the layers must give up for the node's link.
-func (o *Overlay) Pace() flow.Pace { return o.mode().Pace(o.IsDraining()) }
+func (o *Overlay) Pace() flow.Pace {
+	return o.access.up.Pace(flow.Signs{IsDraining: o.isDraining()}, o.now)
+}
 
 // NoteReliable must be called for every packet of a reliable channel. The length of a recent packet may explain the silence before
 // it: the link also carries large packets that the node never sees, because it has closed their connection, or that wait for a lost one.
@@ -192,7 +194,7 @@ func (o *Overlay) watchQueue(out *step.Effects) bool {
 		q.bytes, q.countedAt = 0, o.now
 	}
 	period := proofPeriod
-	if o.IsDraining() { // the backlog has been slow for as long already
+	if o.isDraining() { // the backlog has been slow for as long already
 		period = watchGap
 	}
 	if q.state != allLate || !isHeard || o.now < q.lateSince+period || o.awaitsDistantPeer() {

@@ -1,6 +1,7 @@
 package overlay
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -12,12 +13,10 @@ import (
 // ReachWait returns why Reach yields no link to a peer that is open for a space, or none if it does.
 func (o *Overlay) ReachWait(p step.Addr, space op.SpaceID) wait.Wait {
 	switch l := o.LinkTo(p); {
-	case l == nil && o.IsJammed():
-		return o.JamWait()
 	case l == nil && o.avoids(p):
-		return wait.Wait{Reason: wait.PeerAvoided, Peer: p}
+		return cmp.Or(o.JamWait(), wait.Wait{Reason: wait.PeerAvoided, Peer: p})
 	case l == nil:
-		return wait.Wait{Reason: wait.Redial, Peer: p}
+		return cmp.Or(o.JamWait(), wait.Wait{Reason: wait.Redial, Peer: p})
 	case !l.up:
 		return wait.Wait{Reason: wait.Dial, Peer: p}
 	case l.Version == 0:

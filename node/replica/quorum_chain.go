@@ -27,11 +27,11 @@ func (s *space) hasBacklog() bool { return s.writes > typedWrites || len(s.unsen
 // the other beacons may be waiting for a pull, which a leaf turns away while its writes are being stored.
 func (q *Quorums) noteProgress(r *round, now time.Duration) {
 	if now >= r.batch[0].savedAt+timing.Retry {
-		q.host.Leaf.NoteUnstored()
+		q.host.Links.NoteUnstored()
 	}
 	isCrossing := func(v vote) bool { return v.number != 0 && v.repeats == 0 && v.request.IsCarried() }
 	if slices.ContainsFunc(r.votes, isCrossing) { // a large round outlasts its reservation, and the next would then wait behind files
-		q.host.Uplink.Reserve(now)
+		q.host.Links.Uplink().Reserve(now)
 	}
 	if r.lastAnswerAt() != now {
 		return
@@ -45,14 +45,14 @@ func (q *Quorums) noteProgress(r *round, now time.Duration) {
 		}
 		if named > p.mostNamed {
 			p.mostNamed = named
-			q.host.Leaf.NoteStored()
+			q.host.Links.NoteStored()
 		}
 	}
 }
 
 // leadOf returns the beacon that is sent a space's backlog first, or 0 if all chosen beacons are sent all of it.
 func (q *Quorums) leadOf(s *space, quorum []step.Addr) step.Addr {
-	if len(quorum) < 2 || q.hasOneRound() || !s.hasBacklog() || !q.host.Uplink.IsOutrun() {
+	if len(quorum) < 2 || q.hasOneRound() || !s.hasBacklog() || !q.host.Links.Pace().Chained {
 		return 0
 	}
 	return quorum[0]

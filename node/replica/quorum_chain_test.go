@@ -50,16 +50,11 @@ func (w *slowWires) advance(q *Quorums, out *step.Effects) {
 	w.now += 50 * time.Millisecond
 }
 
-// forcedLeaf is an overlay that is always a leaf, and has a long backlog.
-type forcedLeaf struct{ *overlay.Overlay }
-
-func newForcedLeaf(o *overlay.Overlay) forcedLeaf {
-	o.Uplink().SetMode(flow.Leaf)
-	o.Uplink().AddUnstored(1 << 30)
-	return forcedLeaf{o}
+// forceLeaf gives the links the pace of a leaf that has a long backlog.
+func (w *slowWires) forceLeaf() {
+	w.Uplink().SetMode(flow.Leaf)
+	w.Uplink().AddUnstored(1 << 30)
 }
-
-func (forcedLeaf) Pace() flow.Pace { return flow.Leaf.Pace(false) }
 
 func TestBacklogOfALeafReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
 	const writes = 1500
@@ -69,7 +64,8 @@ func TestBacklogOfALeafReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
 		l.Upload().Send(flow.Key{}, 0, 0)
 		l.Upload().Answer(flow.Key{}, 100*time.Millisecond)
 	}
-	q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), newForcedLeaf(h.overlay)
+	w.forceLeaf()
+	q.host.Links = w
 	q.host.Durable = func(uint64, op.ID) { durable++ }
 	for range writes {
 		e := h.write()
@@ -87,7 +83,7 @@ func TestBacklogOfALeafReachesBeaconsWithLittleMoreThanOneCopy(t *testing.T) {
 func TestWriteIsSentOnceToBeaconsThatKnowOtherPlacements(t *testing.T) {
 	h, plain, q := client(1)
 	w, durable := &slowWires{wires: plain, epoch: [16]byte{1}}, 0
-	q.host.Links, q.host.Uplink = w, h.overlay.Uplink()
+	q.host.Links = w
 	q.host.Compare = func(*overlay.Link, op.SpaceID) {}
 	q.host.Durable = func(uint64, op.ID) { durable++ }
 	q.enqueue(&pendingWrite{entry: h.write()})

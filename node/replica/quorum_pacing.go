@@ -67,7 +67,7 @@ func (r *round) isUnderWay() bool {
 // awaitsOtherBeacons reports whether a write round should outlast the lack of a quorum, because a new one would send its operations
 // again to beacons that have them. A fast link can afford that, if later writes then get into the batch.
 func (q *Quorums) awaitsOtherBeacons(r *round) bool {
-	if len(r.space.unsent) > 0 && !q.host.pace().InOrder {
+	if len(r.space.unsent) > 0 && !q.host.Links.Pace().InOrder {
 		return false
 	}
 	return slices.ContainsFunc(r.votes, func(v vote) bool { return r.isStoredBy(&v) && v.request.IsOpen() })
@@ -104,11 +104,11 @@ func (r *round) hasSetback(patience, now time.Duration) bool {
 
 // patience returns the least silence after which a write goes to other beacons. At a leaf, each change costs another copy. A few
 // writes on a link that is not slow can afford that, and must be durable within a round even if one of the chosen beacons has crashed.
-func (q *Quorums) patience(s *space, now time.Duration) time.Duration {
-	switch {
-	case !q.host.pace().NoSpares:
+func (q *Quorums) patience(s *space) time.Duration {
+	switch pace := q.host.Links.Pace(); {
+	case !pace.NoSpares:
 		return timing.Retry
-	case s.hasBacklog() && q.host.Uplink.IsOutrun(), q.host.Uplink.HasBeenSlow(now):
+	case pace.Chained && s.hasBacklog(), pace.OneCopy:
 		return timing.LongestWait / 2
 	}
 	return timing.QuorumRound / 2
@@ -161,8 +161,8 @@ func (q *Quorums) watchRequests(r *round, now time.Duration, out *step.Effects) 
 			r.space.demote(v.beacon)
 		}
 		l := q.host.Links.Link(v.conn)
-		if l != nil && q.host.pace().NoSpares && !l.Upload().IsIdle() { // the answer also frees the window of the requests behind this one
-			q.host.Leaf.Probe(l, out)
+		if l != nil && q.host.Links.Pace().NoSpares && !l.Upload().IsIdle() { // the answer also frees the window of the requests behind this one
+			q.host.Links.Probe(l, out)
 		}
 	}
 }
@@ -184,7 +184,7 @@ func (s *space) takesWrites(l *overlay.Link) bool {
 // chooseQuorum returns the beacons to which a space's writes go while all is well, or nil for all. At a leaf they are
 // just a quorum, and the others fetch the operations from those.
 func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (chosen []step.Addr) {
-	if !q.host.pace().NoSpares {
+	if !q.host.Links.Pace().NoSpares {
 		return nil
 	}
 	for _, p := range s.active {
@@ -193,7 +193,7 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 				return true
 			}
 			l := q.host.Links.Reach(b, out)
-			return !s.takesWrites(l) || l.Upload().IsSilent(q.patience(s, now), now)
+			return !s.takesWrites(l) || l.Upload().IsSilent(q.patience(s), now)
 		})
 		if len(responsive) < p.Acks {
 			return nil
@@ -208,8 +208,8 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 	chosen := q.chooseQuorum(r.space, now, out)
 	lead := q.leadOf(r.space, chosen)
-	isBehind := q.host.pace().InOrder && slices.ContainsFunc(q.rounds, r.follows)
-	asksAll := r.hasSetback(q.patience(r.space, now), now) && !isBehind
+	isBehind := q.host.Links.Pace().InOrder && slices.ContainsFunc(q.rounds, r.follows)
+	asksAll := r.hasSetback(q.patience(r.space), now) && !isBehind
 	r.isHeld = false
 	for _, b := range r.space.beacons {
 		if b == q.host.Self {
@@ -231,7 +231,7 @@ func (q *Quorums) askToWrite(r *round, now time.Duration, out *step.Effects) {
 			continue
 		}
 		switch isDue := v.isDue(l, now); {
-		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(q.patience(r.space, now), now):
+		case v.isStale && v.conn == l.Conn, l.Upload().IsSilent(q.patience(r.space), now):
 			q.probe(r.space, l, now, out)
 		case !isDue:
 		case v.answered && v.conn == l.Conn && isBehind && q.wouldRefuseAgain(r, v):
@@ -266,7 +266,7 @@ func (r *round) copiesInTransit() (n int) {
 // the beacon has named the operations can do without another copy of them. A leaf cannot afford one while that link is open.
 func (q *Quorums) linkForWrite(r *round, v *vote, now time.Duration, out *step.Effects) *overlay.Link {
 	l := q.host.Links.Link(v.conn)
-	if l != nil && (q.host.pace().NoSpares || r.differsInPlacements(v) && !l.Upload().IsSilent(timing.Retry, now)) {
+	if l != nil && (q.host.Links.Pace().NoSpares || r.differsInPlacements(v) && !l.Upload().IsSilent(timing.Retry, now)) {
 		return l
 	}
 	return q.host.Links.Reach(v.beacon, out)
@@ -308,10 +308,8 @@ func (q *Quorums) sendWrite(r *round, v *vote, l *overlay.Link, now time.Duratio
 	}
 	v.request = l.Upload().Send(writeKey(v.number), size, now)
 	if v.repeats == 0 && s.hasBacklog() {
-		q.host.Uplink.Reserve(now)
-		if q.host.Leaf != nil {
-			q.host.Leaf.NoteBacklog()
-		}
+		q.host.Links.Uplink().Reserve(now)
+		q.host.Links.NoteBacklog()
 	}
 	q.host.Carried.report(l, s.log.ID, ops...)
 	q.host.Links.Send(l, step.Reliable, &wire.Ask{Space: s.log.ID, Number: v.number, Topic: wire.TopicOps, Ops: ops}, out)

@@ -35,17 +35,13 @@ func (w *distantWires) Send(l *overlay.Link, _ step.Channel, f wire.Frame, _ *st
 	w.due = append(w.due, dueAnswer{l, answer, w.now + distantRoundTrip})
 }
 
-// drainingHost is an overlay that has a backlog of writes, but is no leaf.
-type drainingHost struct{ *overlay.Overlay }
-
-func (drainingHost) Pace() flow.Pace { return flow.Mesh.Pace(true) }
-
 // fillRounds starts as many write rounds as a draining host may have, and lets them wait for 3 s. It returns their operations, and a
 // function that lets more time pass.
 func fillRounds(w *distantWires) (ids []op.ID, wait func(time.Duration)) {
 	h, plain, q := client(1)
 	w.wires, w.now, w.sent = plain, time.Second, map[op.ID]int{}
-	q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), drainingHost{h.overlay}
+	w.signs.IsDraining = true
+	q.host.Links = w
 	q.host.Compare = func(*overlay.Link, op.SpaceID) {}
 	q.host.Durable = func(uint64, op.ID) { w.durable++ }
 	wait = func(d time.Duration) {
@@ -106,15 +102,9 @@ func (w *fullDiskWires) Send(l *overlay.Link, ch step.Channel, f wire.Frame, out
 	w.wasted += len(f.(*wire.Ask).Ops)
 }
 
-// fullDiskLeaf is a leaf whose probes go to the beacon with the full disk.
-type fullDiskLeaf struct {
-	forcedLeaf
-	wires *fullDiskWires
-}
-
-func (f fullDiskLeaf) Probe(l *overlay.Link, _ *step.Effects) {
-	if l.Conn == f.wires.full {
-		l.Upload().Send(flow.Key{Kind: flow.Probe}, 0, f.wires.now)
+func (w *fullDiskWires) Probe(l *overlay.Link, _ *step.Effects) {
+	if l.Conn == w.full {
+		l.Upload().Send(flow.Key{Kind: flow.Probe}, 0, w.now)
 	}
 }
 
@@ -129,7 +119,8 @@ func TestLeafReplacesABeaconThatStoresNothing(t *testing.T) {
 			h, plain, q := client(1)
 			w, durable := &fullDiskWires{slowWires: slowWires{wires: plain, now: time.Second}}, 0
 			inject(w, conn)
-			q.host.Links, q.host.Uplink, q.host.Leaf = w, h.overlay.Uplink(), fullDiskLeaf{newForcedLeaf(h.overlay), w}
+			w.forceLeaf()
+			q.host.Links = w
 			q.host.Durable = func(uint64, op.ID) { durable++ }
 			for _, b := range []step.Addr{101, 102} {
 				q.spaces[0].stateOf(b).rank = 1000

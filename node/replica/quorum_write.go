@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"encoding/binary"
 	"slices"
 	"time"
 
@@ -57,8 +56,8 @@ func (q *Quorums) unbrokenRun(s *space) int {
 // roundBytes returns the size of a round's batch. The rounds of a space must together keep the link busy, so where fewer than usual
 // are allowed, each carries more.
 func (q *Quorums) roundBytes(s *space, now time.Duration) int {
-	bytes := q.host.Uplink.FrameBytes(now)
-	if q.host.pace().NoSpares { // the rounds must hold most of a backlog, or its end would wait for every copy of its beginning
+	bytes := q.host.Links.Uplink().FrameBytes(now)
+	if q.host.Links.Pace().NoSpares { // the rounds must hold most of a backlog, or its end would wait for every copy of its beginning
 		backlog := 0
 		for _, p := range s.unsent {
 			backlog += len(p.entry.Op.Bytes)
@@ -93,7 +92,7 @@ func (q *Quorums) writeRound(s *space, batch []*pendingWrite, now time.Duration)
 // tryFinishWrite is tryFinish for a write, whose answers count however late they are.
 func (q *Quorums) tryFinishWrite(r *round, now time.Duration, out *step.Effects) bool {
 	r.gather()
-	if q.host.Leaf != nil && r.space.hasBacklog() {
+	if r.space.hasBacklog() {
 		q.noteProgress(r, now)
 	}
 	r.markStale()
@@ -118,12 +117,7 @@ func (q *Quorums) tryFinishWrite(r *round, now time.Duration, out *step.Effects)
 }
 
 func (q *Quorums) reportDurable(p *pendingWrite, by []step.Addr, out *step.Effects) {
-	q.host.Uplink.AddUnstored(-len(p.entry.Op.Bytes))
-	n := out.Note(step.NoteDurable)
-	n.Op = p.entry.Op.ID
-	for _, b := range by {
-		n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(b))
-	}
+	p.noteDurable(by, q.host.Links.Uplink(), out)
 	if !p.recovered {
 		q.host.Durable(p.request, p.entry.Op.ID)
 	}

@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"cmp"
 	"errors"
 	"math/rand/v2"
 	"slices"
@@ -34,21 +33,19 @@ const Unasked = uint64('P') << 56
 // ErrUnplaced is returned for a request that needs beacons in a space that has none.
 var ErrUnplaced = errors.New("the space has no beacons")
 
-// Links is the part of the overlay that reaches peers other than neighbours.
+// Links is the part of the overlay that reaches peers other than neighbours, and paces what they are sent.
 type Links interface {
 	Reach(peer step.Addr, out *step.Effects) *overlay.Link
 	Pin(peers ...step.Addr)
 	Link(c step.Conn) *overlay.Link
 	Send(l *overlay.Link, ch step.Channel, f wire.Frame, out *step.Effects)
-}
+	Probe(l *overlay.Link, out *step.Effects)
 
-// Leaf is the part of the overlay that takes a node with a slow link out of the mesh.
-type Leaf interface {
+	Uplink() *flow.Access
 	Pace() flow.Pace
 	NoteBacklog()
 	NoteUnstored()
 	NoteStored()
-	Probe(l *overlay.Link, out *step.Effects)
 }
 
 // Host is what Quorums needs from its node.
@@ -63,8 +60,6 @@ type Host struct {
 	Durable func(request uint64, id op.ID)
 	Limits  *limits.Lowered // may be nil
 	Carried CarriedFunc     // may be nil
-	Uplink  *flow.Access    // that of Links; may be nil
-	Leaf    Leaf            // may be nil
 
 	// ByOwner reports whether an entry's author is an owner in its causal past. It may be nil if owners never change.
 	ByOwner func(*journal.Log, *journal.Entry) bool
@@ -74,13 +69,6 @@ type Host struct {
 	ByFormerOwner func(*journal.Log, *journal.Entry) bool
 	// Withheld reports whether a copy lacks a payload that is not erased. It may be nil.
 	Withheld func(*op.Operation) bool
-}
-
-func (h *Host) pace() flow.Pace {
-	if h.Leaf == nil {
-		return flow.Pace{}
-	}
-	return h.Leaf.Pace()
 }
 
 // signedByOwner reports whether an entry may change a placement.
@@ -116,10 +104,7 @@ type space struct {
 }
 
 // NewQuorums returns a Quorums with no spaces.
-func NewQuorums(h Host) *Quorums {
-	h.Uplink = cmp.Or(h.Uplink, &flow.Access{})
-	return &Quorums{host: h}
-}
+func NewQuorums(h Host) *Quorums { return &Quorums{host: h} }
 
 // Add adds a space with its first placement, which must have passed Check.
 func (q *Quorums) Add(log *journal.Log, first Placement) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -15,9 +16,12 @@ import (
 // wires has a link of protocol 3 to each of the peers 101.., and keeps the last frame for each.
 type wires struct {
 	*overlay.Overlay
-	last map[step.Conn]wire.Frame
-	pins []step.Addr
+	last  map[step.Conn]wire.Frame
+	pins  []step.Addr
+	signs flow.Signs
 }
+
+func (w *wires) Pace() flow.Pace { return w.Uplink().Pace(w.signs, w.Now()) }
 
 func wired(h *host) *wires {
 	for _, l := range h.overlay.Links() {

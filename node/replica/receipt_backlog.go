@@ -143,7 +143,7 @@ func (r *Replica) isAdvancing(space op.SpaceID, now time.Duration) bool {
 	const longestPause = 3 // retry periods
 	at, ok := r.durableAt[space]
 	isRecent := ok && now < at+longestPause*r.cfg.Retry
-	return isRecent && len(r.held) > 0 && r.overlay.IsDraining()
+	return isRecent && len(r.held) > 0 && r.overlay.Pace().NoRivals
 }
 
 // holdIfBlocked queues a write that awaits too few neighbours, if a window may be the reason.
@@ -172,7 +172,7 @@ func (r *Replica) sendHeld(now time.Duration, out *step.Effects) {
 		return
 	}
 	links := r.preferredLinks(now)
-	hasRoom := !r.hasSlowBacklog() || r.sendFirstCopies(links, now, out)
+	hasRoom := !r.sendsInOrder() || r.sendFirstCopies(links, now, out)
 	for hasRoom && len(r.held) > 0 {
 		p := r.held[0]
 		if !r.isDurable(p) && !r.askPreferred(p, links, now, out) {

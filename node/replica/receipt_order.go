@@ -15,8 +15,8 @@ import (
 // typedWrites is the most waiting writes that typing explains. More are a backlog.
 const typedWrites = 2
 
-// hasSlowBacklog reports whether the node is a leaf with a backlog of writes.
-func (r *Replica) hasSlowBacklog() bool { return r.overlay.Pace().NoSpares && len(r.own) > typedWrites }
+// sendsInOrder reports whether the node has a backlog of writes, and no room for spare copies of it.
+func (r *Replica) sendsInOrder() bool { return r.overlay.Pace().NoSpares && len(r.own) > typedWrites }
 
 // sendFirstCopies sends the held writes that no neighbour has or expects. It reports false if some must wait for a window.
 //

@@ -70,8 +70,8 @@ func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.
 
 // searchCandidates returns the peers besides the neighbours that may be asked about a write now.
 func (r *Replica) searchCandidates(p *pendingWrite) (peers []step.Addr) {
-	neighbours := r.overlay.Neighbours(p.space)
-	if len(neighbours) < r.cfg.Receipts && !r.overlay.IsLeaf() {
+	neighbours, isInMesh := r.overlay.Neighbours(p.space), !r.overlay.IsLeaf()
+	if isInMesh && len(neighbours) < r.cfg.Receipts {
 		for _, l := range r.overlay.Links() {
 			isNeighbour := slices.ContainsFunc(neighbours, func(k *overlay.Link) bool { return k.Peer == l.Peer })
 			if l.UsesViews() && l.Open(p.space) && !l.Serves(p.space) && !isNeighbour {
@@ -79,7 +79,7 @@ func (r *Replica) searchCandidates(p *pendingWrite) (peers []step.Addr) {
 			}
 		}
 	}
-	isAlone := len(neighbours) == 0 && !r.overlay.IsLeaf() // the overlay is dialling the passive view already
+	isAlone := isInMesh && len(neighbours) == 0 // the overlay is dialling the passive view already
 	if p.attempts > neighbourAttempts && !isAlone {
 		peers = append(peers, r.overlay.Holders(p.space)...)
 	}

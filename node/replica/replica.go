@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/limits"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -49,6 +50,16 @@ type pendingWrite struct {
 	sent       []sentRequest
 	urgency    urgency
 	isHeld     bool // it is in Replica.held
+}
+
+// noteDurable records that some hosts have stored the write, which is enough.
+func (p *pendingWrite) noteDurable(by []step.Addr, uplink *flow.Access, out *step.Effects) {
+	uplink.AddUnstored(-len(p.entry.Op.Bytes))
+	n := out.Note(step.NoteDurable)
+	n.Op = p.entry.Op.ID
+	for _, a := range by {
+		n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(a))
+	}
 }
 
 // owedReceipt is a receipt to be sent once the operation is strictly on disk.
@@ -362,13 +373,8 @@ func (r *Replica) Receipt(l *overlay.Link, f *wire.Receipt, durable func(request
 			continue
 		}
 		delete(r.own, id)
-		r.overlay.Uplink().AddUnstored(-len(p.entry.Op.Bytes))
 		r.durableAt[p.space] = r.overlay.Now()
-		n := out.Note(step.NoteDurable)
-		n.Op = id
-		for _, a := range p.from {
-			n.Data = binary.BigEndian.AppendUint32(n.Data, uint32(a))
-		}
+		p.noteDurable(p.from, r.overlay.Uplink(), out)
 		if !p.recovered {
 			r.awaited--
 			durable(p.request, id)
@@ -384,7 +390,7 @@ func (r *Replica) Retry(now time.Duration, out *step.Effects) (wait time.Duratio
 	if len(r.waiting) > typedWrites && now >= r.waiting[0].savedAt+r.cfg.Retry {
 		r.overlay.NoteUnstored()
 	}
-	if r.hasSlowBacklog() {
+	if r.sendsInOrder() {
 		r.retryInOrder(now, out)
 		r.probeSilent(r.overlay.Links(), r.cfg.Retry, now, out)
 		return r.cfg.Retry / 2

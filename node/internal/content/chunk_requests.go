@@ -235,8 +235,7 @@ func (s *Store) hasRoom(d *download, x *source) bool {
 // hasRoomForEachSource reports whether an idle path may carry a chunk beyond the shared window. Several authors who fill their
 // uplinks make their keeper's downlink seem slow. One that it then left waiting would upload to the other keepers too.
 func (s *Store) hasRoomForEachSource(path *flow.Path) bool {
-	const ampleRate = 4 * ChunkSize // per second, at which one more chunk delays little
-	return s.Beacon && path.IsIdle() && !s.Host.Downlink().IsSlowerThan(ampleRate, s.Host.Now())
+	return s.Beacon && path.IsIdle() && path.Allows(flow.IdleRequests, s.Host.Now())
 }
 
 func (d *download) count(isCounted func(from *source) bool) (n int) {

@@ -62,6 +62,7 @@ type Host interface {
 	LastHeardAt() time.Duration
 	// IsJammed reports whether the node's link is slow and has a queue, which offers and answers must not join.
 	IsJammed() bool
+	Pace() flow.Pace
 	Uplink() *flow.Access
 	Downlink() *flow.Access
 	// ProbeUplink measures the uplink's queue with the help of the neighbours in a space.

@@ -261,7 +261,7 @@ func (s *Store) flushOutbox() {
 	}
 	blocked, yielding := map[destination]bool{}, map[destination]bool{}
 	var patience time.Duration
-	if uplink := s.Host.Uplink(); uplink.IsCongested(s.Host.Now()) || uplink.IsReserved(s.Host.Now()) { // its receivers wait longer too
+	if s.Host.Uplink().HoldsUpFiles(s.Host.Now()) { // its receivers wait longer too
 		patience = timing.LongestWait
 	}
 	s.outbox = slices.DeleteFunc(s.outbox, func(x outgoing) bool {

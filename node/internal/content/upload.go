@@ -45,7 +45,7 @@ func (s *Store) hasSoleRecipient(it *item) bool {
 	if it.Pins&own == 0 || len(it.Holders) > 0 || s.Beacon {
 		return false
 	}
-	if s.Host.Uplink().HasBeenSlow(s.Host.Now()) {
+	if s.Host.Pace().OneCopy {
 		return it.Claim.size() > ChunkSize
 	}
 	return it.Claim.size() > maxSharedUpload && !it.upload.isOver
@@ -56,12 +56,12 @@ func (s *Store) narrow(it *item, peers []step.Addr) []step.Addr {
 	if len(peers) == 0 || !s.hasSoleRecipient(it) {
 		return peers
 	}
-	u, now := &it.upload, s.Host.Now()
+	u := &it.upload
 	if u.chunks > 0 && it.Recipient != u.peer {
 		it.Recipient = u.peer
 		it.dirty = true
 	}
-	if s.Host.Uplink().HasBeenSlow(now) {
+	if s.Host.Pace().OneCopy {
 		s.keepToOneRecipient(it, peers)
 	} else {
 		s.tryOneRecipient(it, peers)
@@ -184,7 +184,7 @@ func (s *Store) firstLinked(it *item, peers []step.Addr) step.Addr {
 // handOverDelay returns how long the offers of content wait after its first receipt. Beacons pass content on by themselves, and
 // that spares a slow link.
 func (s *Store) handOverDelay(it *item) time.Duration {
-	if len(s.beacons(it.log)) > 0 && s.Host.Uplink().HasBeenSlow(s.Host.Now()) {
+	if len(s.beacons(it.log)) > 0 && s.Host.Pace().OneCopy {
 		return timing.CatchUp
 	}
 	return 0
@@ -196,9 +196,9 @@ func (s *Store) keepsWaiting(peer step.Addr, it *item) bool {
 	if s.Host.LinkVersion(peer, it.log) == 0 {
 		return false
 	}
-	uplink, now := s.Host.Uplink(), s.Host.Now()
+	now := s.Host.Now()
 	isQueued := func(f outgoing) bool { return f.peer == peer && f.isBlock() }
-	isBusy := uplink.IsReserved(now) || uplink.IsCongested(now)
+	isBusy := s.Host.Uplink().HoldsUpFiles(now)
 	return isBusy && now < it.upload.excusedUntil || slices.ContainsFunc(s.outbox, isQueued)
 }
 
@@ -233,8 +233,8 @@ func (s *Store) probeBehindChunk(it *item) {
 // time that counts as prompt, although they fill the link. But on a full link of any rate, a probe behind a chunk waits for at least
 // the time between two chunks. If something else sets the pace, it waits for a small part of that time.
 func (s *Store) hadSpareUplink(it *item) bool {
-	u, uplink, now := &it.upload, s.Host.Uplink(), s.Host.Now()
-	if !uplink.WasIdleSince(u.probedAt) || uplink.IsCongested(now) {
+	u, now := &it.upload, s.Host.Now()
+	if !s.Host.Uplink().WasIdleSince(u.probedAt, now) {
 		return false
 	}
 	if path := s.Host.Upload(u.peer); path != nil && path.Wait(flow.Chunks, now) == wait.CallBudget { // the room that is left belongs to a call

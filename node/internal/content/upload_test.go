@@ -21,6 +21,7 @@ type slowHost struct {
 
 func (h *slowHost) Now() time.Duration                          { return h.now }
 func (h *slowHost) LastHeardAt() time.Duration                  { return h.now }
+func (h *slowHost) Pace() flow.Pace                             { return h.uplink.Pace(flow.Signs{}, h.now) }
 func (h *slowHost) Uplink() *flow.Access                        { return &h.uplink }
 func (h *slowHost) LinkVersion(step.Addr, *journal.Log) uint8   { return 3 }
 func (h *slowHost) Placements(*journal.Log) []replica.Placement { return nil }
@@ -37,7 +38,7 @@ func firstTurn(t *testing.T, limit time.Duration, respond func(*Store, *item)) t
 	h := &slowHost{now: time.Second}
 	h.wait()
 	s := &Store{Config: Config{Host: h}}
-	if !h.uplink.HasBeenSlow(h.now) || !h.uplink.IsReserved(h.now) {
+	if !h.Pace().OneCopy || !h.uplink.HoldsUpFiles(h.now) {
 		t.Fatal("the uplink does not count as slow and busy")
 	}
 	it := s.open(nil, op.ID{1})

@@ -31,9 +31,9 @@ func (b *burst) measure(r *Request, now time.Duration) int64 {
 
 // fitWindowToBurst widens the window to what the path carries in queueTarget, if a pack has met no queue. An answer
 // that takes seconds may have met one, even if it is the path's fastest.
-func (p *Path) fitWindowToBurst(r *Request, delay, least, now time.Duration) {
+func (p *Path) fitWindowToBurst(r *Request, delay, least time.Duration, wasSlow bool, now time.Duration) {
 	rate := p.burst.measure(r, now)
-	isUnqueued := delay < min(least+PromptDelay, queueTarget) && !p.access.IsSlow(now)
+	isUnqueued := delay < min(least+PromptDelay, queueTarget) && !wasSlow
 	if least < longRoundTrip || !isUnqueued {
 		return
 	}

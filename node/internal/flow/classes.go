@@ -27,6 +27,7 @@ const (
 	Inputs                     // requests for the data of a task, beyond the first
 	ChunkRequests
 	Chunks
+	IdleRequests  // a keeper's for one chunk on a path that has none under way, beyond the shared window
 	SpareRequests // for what another source owes already
 	Carets
 	classes // their number
@@ -46,6 +47,7 @@ const (
 	receiptWindow
 	beaconWindow
 	noQueue
+	ampleRate
 	ownWindow // from here on, a gate concerns only one path
 	fittedWindow
 	packWindow
@@ -91,6 +93,7 @@ func table() [classes][modes]gate {
 		Inputs:        always(inputWindow),
 		ChunkRequests: always(callWindow | fairWindow),
 		Chunks:        always(callWindow | shortBacklog | unreserved | fileTurn | noVoice),
+		IdleRequests:  always(ampleRate),
 		SpareRequests: always(noQueue),
 		Carets:        always(promptProbes),
 	}
@@ -127,7 +130,7 @@ func (p *Path) check(g gate, now time.Duration) (isOpen bool, reason wait.Reason
 	case shortBacklog: // data that can wait then does, even on an idle path
 		return a.backlog(now) <= 2*queueTarget, wait.LinkBacklog
 	case unreserved:
-		return !a.IsReserved(now) || a.isShareDue(now), wait.OperationsFirst
+		return now >= a.files.reservedUntil || a.isShareDue(now), wait.OperationsFirst
 	case fileTurn:
 		return p.hasTurn(now), wait.FileTurn
 	case unblocked:
@@ -142,6 +145,9 @@ func (p *Path) check(g gate, now time.Duration) (isOpen bool, reason wait.Reason
 		return a.fitsBeaconWindow(now), wait.SharedWindow
 	case noQueue:
 		return !a.IsSlow(now), wait.SharedWindow
+	case ampleRate:
+		const ample = 64 << 10 // bytes per second, at which one more chunk delays little
+		return !a.knowsRate(now) || a.rate >= ample, wait.DownloadWindow
 	case ownWindow:
 		return !p.IsFull(now), wait.PathWindow
 	case fittedWindow: // a path that has always kept up needs no room

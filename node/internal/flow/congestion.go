@@ -33,6 +33,7 @@ type answer struct {
 	at, delay time.Duration
 	excess    time.Duration // of delay over the fastest answer on its path
 	isFirst   bool          // on its path
+	wasSlow   bool          // the link, before this answer
 
 	knowsDistance bool // the fastest answer on its path is proven to have met no queue
 }
@@ -48,13 +49,15 @@ func (x answer) isExplainedBy(r *Request) bool {
 // IsSlow reports whether the answers of several peers keep waiting in a queue.
 func (a *Access) IsSlow(now time.Duration) bool { return a.isSlow && now < a.evidenceUntil() }
 
-// IsCongested reports whether the link is slow and has requests under way, or whether they are expected to fill it.
-func (a *Access) IsCongested(now time.Duration) bool {
+// isCongested reports whether the link is slow and has requests under way, or whether they are expected to fill it.
+func (a *Access) isCongested(now time.Duration) bool {
 	return a.IsSlow(now) && a.inFlight() > 0 || a.backlog(now) > queueTarget
 }
 
-// WasIdleSince reports whether a request that was sent at or after a time has met no queue.
-func (a *Access) WasIdleSince(t time.Duration) bool { return a.promptSince >= t }
+// WasIdleSince reports whether a request that was sent at or after a time has met no queue, and none has formed since.
+func (a *Access) WasIdleSince(t, now time.Duration) bool {
+	return a.promptSince >= t && !a.isCongested(now)
+}
 
 func (a *Access) observeQueue(r *Request, x answer) {
 	a.noteCarried(r.pathRate(x.at), x.at)
@@ -65,7 +68,7 @@ func (a *Access) observeQueue(r *Request, x answer) {
 		a.forgetQueue()
 	case overtakesMuch && x.excess < PromptDelay && x.delay < 2*PromptDelay: // the queue is on the paths that it has overtaken
 		a.forgetQueue()
-	case !x.isFirst && x.excess < PromptDelay/4 && !a.IsSlow(x.at): // a distant peer is never prompt
+	case !x.isFirst && x.excess < PromptDelay/4 && !x.wasSlow: // a distant peer is never prompt
 		a.forgetQueue()
 	case x.knowsDistance && x.excess < PromptDelay/4: // on a slow link, that needs the proof
 		a.forgetQueue()

@@ -18,7 +18,7 @@ const (
 // fileShare decides which chunks may use a slow link.
 type fileShare struct {
 	reservedUntil time.Duration // for operations
-	chunkAt       time.Duration // when the last chunk was sent on a slow link
+	chunkAt       time.Duration // when the last chunk was sent
 	chunkBytes    int
 
 	holder              *Path // of the turn; may be nil
@@ -33,14 +33,16 @@ func (a *Access) Reserve(now time.Duration) {
 	}
 }
 
-// IsReserved reports whether operations have just had to wait for the link.
-func (a *Access) IsReserved(now time.Duration) bool { return now < a.files.reservedUntil }
+// HoldsUpFiles reports whether the link itself explains a wait for a chunk: it is full, or operations have just had to wait for it.
+func (a *Access) HoldsUpFiles(now time.Duration) bool {
+	return now < a.files.reservedUntil || a.isCongested(now)
+}
 
 func (f *fileShare) isTaken(now time.Duration) bool {
 	return f.holder != nil && now < f.lastSend+turnPause && now < f.turnSince+longestTurn
 }
 
-func (a *Access) takesTurns(now time.Duration) bool { return a.IsCongested(now) && a.limit < turnRate }
+func (a *Access) takesTurns(now time.Duration) bool { return a.isCongested(now) && a.limit < turnRate }
 
 // hasTurn reports whether no other path has the link to itself.
 func (p *Path) hasTurn(now time.Duration) bool {
@@ -59,9 +61,7 @@ func (p *Path) NoteChunk(bytes int, now time.Duration) {
 	case a.takesTurns(now):
 		f.brokenAt = now
 	}
-	if a.hasLimit(now) {
-		f.chunkAt, f.chunkBytes = now, bytes
-	}
+	f.chunkAt, f.chunkBytes = now, bytes
 }
 
 // isShareDue reports whether a chunk may go although the link is reserved. The pause follows the rate that is known now, since the

@@ -79,14 +79,19 @@ type Access struct {
 // Pair makes two directions those of one link.
 func Pair(up, down *Access) { up.opposite, down.opposite = down, up }
 
-// awaited returns the bytes under way on the paths that are not silent.
-func (a *Access) awaited(patience, now time.Duration) (bytes int) {
+// inFlightOn returns the bytes under way on the open paths that count.
+func (a *Access) inFlightOn(counts func(*Path) bool) (bytes int) {
 	for _, p := range a.busy {
-		if len(p.pending) > 0 && !p.IsSilent(patience, now) {
+		if !p.closed && counts(p) {
 			bytes += p.inFlight()
 		}
 	}
 	return bytes
+}
+
+// awaited returns the bytes under way on the paths that are not silent.
+func (a *Access) awaited(patience, now time.Duration) int {
+	return a.inFlightOn(func(p *Path) bool { return p.isAwaited(patience, now) })
 }
 
 // markBusy lists a path that gets a request.
@@ -105,11 +110,6 @@ func (a *Access) FrameBytes(now time.Duration) int {
 }
 
 func (a *Access) knowsRate(now time.Duration) bool { return a.rate > 0 && now < a.rateAt+rateMemory }
-
-// IsSlowerThan reports whether the link has lately been measured at less than a rate, in bytes per second.
-func (a *Access) IsSlowerThan(rate int64, now time.Duration) bool {
-	return a.knowsRate(now) && a.rate < rate
-}
 
 // timeout returns how long a peer may be silent while a frame of some size is due.
 func (a *Access) timeout(base time.Duration, bytes int, now time.Duration) time.Duration {

@@ -193,11 +193,11 @@ func TestQueueOfALinkThatWasSlowIsPredicted(t *testing.T) {
 		l.answerNext()
 	}
 	l.now += time.Minute
-	if l.IsCongested(l.now) {
+	if l.isCongested(l.now) {
 		t.Fatal("an idle link is congested")
 	}
 	l.send(paths[0], 2*chunk)
-	if !l.IsCongested(l.now) || paths[1].Allows(Chunks, l.now) {
+	if !l.isCongested(l.now) || paths[1].Allows(Chunks, l.now) {
 		t.Error("4 s of data do not hold up the other paths before any answer has come")
 	}
 	l.answerNext()

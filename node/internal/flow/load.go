@@ -1,6 +1,9 @@
 package flow
 
-import "time"
+import (
+	"cmp"
+	"time"
+)
 
 // Most of what a node passes on is never answered, so it would fill a slow uplink unnoticed. A probe behind it measures it like a
 // request. Once a link has been slow, its queue is also predicted, since the answers that show it come too late.
@@ -91,19 +94,25 @@ type forecast struct {
 	blindUntil time.Duration // when the bytes that no answer will follow will have
 }
 
+// hasLimit reports whether the link has been found slow in the last minutes, even if it is idle now.
 func (f *forecast) hasLimit(now time.Duration) bool {
 	return f.limit > 0 && now < f.limitAt+limitMemory
 }
 
-// HasBeenSlow reports whether the link has been found slow in the last minutes, even if it is idle now.
-func (a *Access) HasBeenSlow(now time.Duration) bool { return a.hasLimit(now) }
+// expected returns how long some bytes take on a link that has been slow, or 0 on any other.
+func (f *forecast) expected(bytes int, now time.Duration) time.Duration {
+	if !f.hasLimit(now) {
+		return 0
+	}
+	return transferTime(bytes, f.limit)
+}
 
 // AddUnstored counts the bytes of own writes that begin to wait for other hosts, or with a negative number those that are durable.
 func (a *Access) AddUnstored(bytes int) { a.unstored = max(a.unstored+bytes, 0) }
 
-// IsOutrun reports whether a leaf's waiting writes are more than its link has been seen to carry promptly. Only then may it take the link
+// isOutrun reports whether a leaf's waiting writes are more than its link has been seen to carry promptly. Only then may it take the link
 // for slow without proof. Their number says nothing about the link, since writes also pile up while a peer is away.
-func (a *Access) IsOutrun() bool { return a.mode == Leaf && a.unstored >= a.window.proven() }
+func (a *Access) isOutrun() bool { return a.mode == Leaf && a.unstored >= a.window.proven() }
 
 // AssumeSlow treats the link as one that has been slow, until answers show a higher rate. The windows of a leaf prevent the queue that
 // would prove it, and files would then take as much of the link as operations.
@@ -120,42 +129,26 @@ func (f *forecast) backlog(now time.Duration) time.Duration {
 
 // PushBlind registers bytes for a peer that answers no probes.
 func (a *Access) PushBlind(bytes int, now time.Duration) {
-	if a.hasLimit(now) {
-		a.blindUntil = max(a.blindUntil, now) + transferTime(bytes, a.limit)
-	}
-}
-
-func (f *forecast) load(bytes int, now time.Duration) {
-	if f.hasLimit(now) {
-		f.freeAt = max(f.freeAt, now) + transferTime(bytes, f.limit)
-	}
+	a.blindUntil = max(a.blindUntil, now) + a.expected(bytes, now)
 }
 
 // correctForecast takes an answer, after it has been measured. One that shows a higher rate is believed at once.
 func (a *Access) correctForecast(r *Request, x answer) {
+	if !a.hasLimit(x.at) {
+		a.limit = 0
+	}
 	if a.IsSlow(x.at) && x.isLate() && a.knowsRate(x.at) { // a low rate says nothing about a link that is not busy
-		if !a.hasLimit(x.at) {
-			a.limit = a.rate
-		}
+		a.limit = cmp.Or(a.limit, a.rate)
 		a.limit -= max(a.limit-a.rate, 0) / 8
 		a.limitAt = x.at
 	}
-	if !a.hasLimit(x.at) {
+	if a.limit == 0 {
 		return
 	}
 	if a.rateAt == x.at {
 		a.limit += max(a.rate-a.limit, 0) / 4
 	}
 	a.limit = max(a.limit, r.pathRate(x.at))
-	a.freeAt = min(a.freeAt, x.at+transferTime(a.unanswered(), a.limit))
-}
-
-// unanswered returns the bytes under way on all open paths.
-func (a *Access) unanswered() (bytes int) {
-	for _, p := range a.busy {
-		if !p.closed {
-			bytes += p.inFlight()
-		}
-	}
-	return bytes
+	unanswered := a.inFlightOn(func(*Path) bool { return true })
+	a.freeAt = min(a.freeAt, x.at+transferTime(unanswered, a.limit))
 }

@@ -115,14 +115,14 @@ func TestSteadyPushesNeverWaitOnAFastLink(t *testing.T) {
 func TestOnlyBytesOutrunALink(t *testing.T) {
 	l := &line{rate: 10_000_000, roundTrip: 100 * time.Millisecond, now: time.Second}
 	l.SetMode(Leaf)
-	if l.AddUnstored(SlowWindow / 2); l.IsOutrun() {
+	if l.AddUnstored(SlowWindow / 2); l.isOutrun() {
 		t.Error("writes that fit the slowest link's window count as a backlog")
 	}
-	if l.AddUnstored(4 * SlowWindow); !l.IsOutrun() {
+	if l.AddUnstored(4 * SlowWindow); !l.isOutrun() {
 		t.Error("several windows of writes are no backlog for a link that has shown no rate")
 	}
 	l.send(l.paths(1)[0], SlowWindow)
-	if l.answerNext(); l.IsOutrun() {
+	if l.answerNext(); l.isOutrun() {
 		t.Error("they still are after the link has shown that it carries them within a second")
 	}
 }

@@ -82,7 +82,7 @@ func (p *Path) Send(key Key, bytes int, now time.Duration) Request {
 	}
 	bytes += overhead
 	p.lastSentAt = now
-	p.access.load(bytes, now)
+	p.access.freeAt = max(p.access.freeAt, now) + p.access.expected(bytes, now)
 	p.access.markBusy(p)
 	r := Request{path: p, key: key, sentAt: now, bytes: bytes, firstSentAt: firstSentAt, delivered: p.access.delivered, mark: mark}
 	r.end, r.sharedEnd = p.add(bytes, now), p.access.add(bytes, now)
@@ -131,18 +131,19 @@ func (p *Path) Answer(key Key, now time.Duration) bool {
 	p.knowsLeast = p.knowsLeast || r.sharedAhead < bulkBytes
 	p.distance.measure(&r, delay)
 	least, knowsDistance := p.leastDelay, p.distance.isProven()
-	mayIncludeQueue := p.access.IsSlow(now) || !p.knowsLeast // a new path has never seen the link without its queue
+	wasSlow := p.access.IsSlow(now)
+	mayIncludeQueue := wasSlow || !p.knowsLeast // a new path has never seen the link without its queue
 	if mayIncludeQueue && !knowsDistance {
 		least = min(least, max(PromptDelay, p.access.leastDelay()))
 	}
 	p.fitWindow(r.ahead, delay, least)
 	if key.Kind == Pack {
-		p.fitWindowToBurst(&r, delay, least, now)
+		p.fitWindowToBurst(&r, delay, least, wasSlow, now)
 	}
 	assert(p.window <= maxWindow, "a window is bounded")
 	p.updateBudget(&r, delay, now)
 	excess := max(delay-least-p.rampTime(&r), 0)
-	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: excess, isFirst: isFirst, knowsDistance: knowsDistance})
+	p.access.onAnswer(&r, answer{at: now, delay: delay, excess: excess, isFirst: isFirst, wasSlow: wasSlow, knowsDistance: knowsDistance})
 	return true
 }
 
@@ -235,6 +236,10 @@ func (p *Path) IsIdle() bool { return p.inFlight() == 0 }
 // IsSilent reports whether the oldest request under way is overdue.
 func (p *Path) IsSilent(base, now time.Duration) bool {
 	return len(p.pending) > 0 && p.pending[0].IsOverdue(base, now)
+}
+
+func (p *Path) isAwaited(base, now time.Duration) bool {
+	return len(p.pending) > 0 && !p.IsSilent(base, now)
 }
 
 // Window returns the bytes that may be in flight. They are what the path carries in about a second, or more if that is not known.

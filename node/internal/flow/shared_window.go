@@ -85,13 +85,7 @@ func (a *Access) hasFewReceiptRequests() bool {
 // fitsBeaconWindow is fitsSlowWindow for a leaf's writes to beacons, which are due within one round. A connection whose peer has
 // crashed would hold the window for longer than that, so it leaves out the paths that the others have overtaken.
 func (a *Access) fitsBeaconWindow(now time.Duration) bool {
-	bytes := 0
-	for _, p := range a.busy {
-		if len(p.pending) > 0 && !p.IsSilent(timing.LongestSilence, now) && !p.isOvertaken(now) {
-			bytes += p.inFlight()
-		}
-	}
-	return bytes < SlowWindow
+	return a.inFlightOn(func(p *Path) bool { return p.isAwaited(timing.LongestSilence, now) && !p.isOvertaken(now) }) < SlowWindow
 }
 
 // isOvertaken reports whether a busy path has had no answer for a while, although the link has carried a whole window of later

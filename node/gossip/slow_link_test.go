@@ -97,21 +97,26 @@ func TestLeafContinuesAPullWhileItDelivers(t *testing.T) {
 	}
 }
 
-func TestLeafTurnsPullsAwayOnlyWhileItsWritesAreStored(t *testing.T) {
-	s := newStar(1, 0)
-	s.hub.useViews(overlay.AlwaysLeaf)
-	heads := wire.IDsOf(s.hub.log.Heads()...)
-	s.hub.write(5)
-	s.hub.overlay.At(time.Second)
-	s.hub.overlay.NoteStored()
-	for i, want := range []int{0, 5} {
-		s.hub.now = time.Second + time.Duration(i)*timing.LeafLinger
+func TestLeafTurnsPullsAwayOnlyWhileASlowLinkStoresItsWrites(t *testing.T) {
+	for _, c := range []struct {
+		unstored int // bytes; more than a window make the link count as slow
+		after    time.Duration
+		want     int
+	}{{1 << 20, 0, 0}, {1 << 20, timing.LeafLinger, 5}, {1 << 10, 0, 5}} {
+		s := newStar(1, 0)
+		s.hub.useViews(overlay.AlwaysLeaf)
+		heads := wire.IDsOf(s.hub.log.Heads()...)
+		s.hub.write(5)
+		s.hub.overlay.At(time.Second)
+		s.hub.overlay.Uplink().AddUnstored(c.unstored)
+		s.hub.overlay.NoteStored()
+		s.hub.now = time.Second + c.after
 		s.hub.overlay.At(s.hub.now)
-		session := wire.Session{Space: s.hub.log.ID, Number: uint32(i + 1)}
+		session := wire.Session{Space: s.hub.log.ID, Number: 1}
 		s.hub.hear(1, wire.Append(nil, wire.V3, &wire.Pull{Session: session, Upto: uncounted, Count: 1, Heads: heads}))
 		s.hub.flush(s.rays[0].hear)
-		if got := s.rays[0].log.Count() - 1; got != want {
-			t.Errorf("at %v, a pull brings %d operations, want %d", s.hub.now, got, want)
+		if got := s.rays[0].log.Count() - 1; got != c.want {
+			t.Errorf("%v after a receipt, with %d bytes waiting, a pull brings %d operations, want %d", c.after, c.unstored, got, c.want)
 		}
 	}
 }

@@ -34,8 +34,10 @@ func (o *Overlay) NoteStored() {
 	}
 }
 
-// IsStoring reports whether the node is a leaf whose backlog of writes is being stored, so that others can get them from those peers.
-func (o *Overlay) IsStoring() bool { return o.isLeaf && o.isRecent(o.storedAt) }
+// IsStoring reports whether the node is a leaf whose backlog of writes is being stored, so that others must get them from those peers.
+func (o *Overlay) IsStoring() bool {
+	return o.isLeaf && o.isRecent(o.storedAt) && o.Pace().OneRequester
+}
 
 // isDraining reports whether the node has been busy with a backlog for a while, and its own writes are still not stored. A fast link
 // would have carried them by now.

@@ -73,7 +73,7 @@ func (v *view) renewBridges(out *step.Effects) {
 		v.replacedAt = v.now
 		free = max(free, 1)
 	}
-	for i := 0; i < free && len(v.visits) < v.cfg.Dials; i++ {
+	for i := 0; i < free && len(v.visits) < v.cfg.Dials && v.mayDialBridge(); i++ {
 		if p := v.nextBridge(); p != 0 {
 			v.visit(p, out)
 		}
@@ -99,4 +99,11 @@ func (v *view) nextBridge() step.Addr {
 	}
 	v.tried = append(v.tried, next)
 	return next
+}
+
+// mayDialBridge reports whether a leaf may look for another bridge now. On a slow link, the spaces together open one connection at a
+// time. Each begins with the first frames of all spaces, and several would queue those for longer than their keep-alive checks may wait.
+func (v *view) mayDialBridge() bool {
+	isOpening := func(l *Link) bool { return l.dialed && l.Version == 0 }
+	return len(v.views) == 1 || !v.Pace().OneDial || !slices.ContainsFunc(v.links, isOpening)
 }

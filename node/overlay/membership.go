@@ -152,8 +152,12 @@ func (o *Overlay) allowsWalk(l *Link) bool {
 // Tick does the periodic work of membership: it maintains the links, and shuffles once per Cycle. Call Maintain
 // afterwards.
 func (o *Overlay) Tick(out *step.Effects) {
-	for _, v := range o.views {
-		v.maintainBridges(out)
+	first := 0
+	if len(o.views) > 1 && o.Pace().OneDial { // or a space whose contacts are gone would get every dial
+		first = o.cfg.Random.IntN(len(o.views))
+	}
+	for i := range o.views {
+		o.views[(first+i)%len(o.views)].maintainBridges(out)
 	}
 	o.maintainLinks(out)
 	o.ticks++

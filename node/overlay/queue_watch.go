@@ -81,7 +81,7 @@ func (o *Overlay) mode() flow.Mode {
 
 // Pace returns what the layers must give up for the node's link.
 func (o *Overlay) Pace() flow.Pace {
-	return o.access.up.Pace(flow.Signs{IsDraining: o.isDraining()}, o.now)
+	return o.access.up.Pace(flow.Signs{IsDraining: o.isDraining(), IsChosen: o.cfg.Leaf == AlwaysLeaf}, o.now)
 }
 
 // NoteReliable must be called for every packet of a reliable channel. The length of a recent packet may explain the silence before

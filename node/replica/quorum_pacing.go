@@ -160,9 +160,19 @@ func (q *Quorums) watchRequests(r *round, now time.Duration, out *step.Effects) 
 			v.isIgnored = true
 			r.space.demote(v.beacon)
 		}
-		l := q.host.Links.Link(v.conn)
-		if l != nil && q.host.Links.Pace().NoSpares && !l.Upload().IsIdle() { // the answer also frees the window of the requests behind this one
-			q.host.Links.Probe(l, out)
+		if l := q.host.Links.Link(v.conn); l != nil && q.host.Links.Pace().NoSpares && !l.Upload().IsIdle() {
+			q.probeAround(r.space, l, now, out)
+		}
+	}
+}
+
+// probeAround finds out what holds up an overdue request. An answer on its own link also frees the window of the requests behind it. A
+// prompt one of another beacon shows that the node's link is not the cause.
+func (q *Quorums) probeAround(s *space, overdue *overlay.Link, now time.Duration, out *step.Effects) {
+	q.host.Links.Probe(overdue, out)
+	for _, b := range s.beacons {
+		if l := q.host.Links.Reach(b, out); s.takesWrites(l) && l.Upload().IsIdle() {
+			q.probe(s, l, now, out)
 		}
 	}
 }
@@ -193,7 +203,7 @@ func (q *Quorums) chooseQuorum(s *space, now time.Duration, out *step.Effects) (
 				return true
 			}
 			l := q.host.Links.Reach(b, out)
-			return !s.takesWrites(l) || l.Upload().IsSilent(q.patience(s), now)
+			return !s.takesWrites(l) || l.Upload().IsSilent(q.patience(s), now) || l.Upload().IsOvertaken(now)
 		})
 		if len(responsive) < p.Acks {
 			return nil

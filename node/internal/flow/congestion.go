@@ -79,10 +79,12 @@ func (a *Access) observeQueue(r *Request, x answer) {
 
 // couldQueue reports whether some bytes are enough to hold up the link. If they are not, a late answer has waited elsewhere.
 func (c *congestion) couldQueue(bytes int, now time.Duration) bool {
-	if now < c.carriedAt+carriedMemory && transferTime(bytes, c.carried) < PromptDelay/2 {
-		return false
-	}
-	return bytes >= bulkBytes
+	return bytes >= bulkBytes && !c.carriesWithin(bytes, PromptDelay/2, now)
+}
+
+// carriesWithin reports whether the link has lately reached a rate at which some bytes take less than a time.
+func (c *congestion) carriesWithin(bytes int, limit, now time.Duration) bool {
+	return c.carried > 0 && now < c.carriedAt+carriedMemory && transferTime(bytes, c.carried) < limit
 }
 
 // noteCarried takes a rate that the link has certainly reached.

@@ -3,6 +3,8 @@ package flow
 import (
 	"cmp"
 	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 )
 
 // Most of what a node passes on is never answered, so it would fill a slow uplink unnoticed. A probe behind it measures it like a
@@ -110,9 +112,12 @@ func (f *forecast) expected(bytes int, now time.Duration) time.Duration {
 // AddUnstored counts the bytes of own writes that begin to wait for other hosts, or with a negative number those that are durable.
 func (a *Access) AddUnstored(bytes int) { a.unstored = max(a.unstored+bytes, 0) }
 
-// isOutrun reports whether a leaf's waiting writes are more than its link has been seen to carry promptly. Only then may it take the link
-// for slow without proof. Their number says nothing about the link, since writes also pile up while a peer is away.
-func (a *Access) isOutrun() bool { return a.mode == Leaf && a.unstored >= a.window.proven() }
+// isOutrun reports whether a leaf's waiting writes are more than its link has been seen to carry promptly, or in the time that a peer
+// needs to fetch them elsewhere. Only then may it take the link for slow without proof. Their number says nothing about the link, since
+// writes also pile up while a peer is away.
+func (a *Access) isOutrun(now time.Duration) bool {
+	return a.mode == Leaf && a.unstored >= a.window.proven() && !a.carriesWithin(a.unstored, timing.CatchUp, now)
+}
 
 // AssumeSlow treats the link as one that has been slow, until answers show a higher rate. The windows of a leaf prevent the queue that
 // would prove it, and files would then take as much of the link as operations.

@@ -61,27 +61,30 @@ func TestWritesOfALeafShareAWindow(t *testing.T) {
 }
 
 func TestDeadConnectionDoesNotHoldWritesToBeacons(t *testing.T) {
-	a, now := &Access{mode: Leaf}, time.Second
-	dead, live := NewPath(a, 1), NewPath(a, 2)
-	carry := func(bytes int) {
-		live.Send(Key{}, bytes, now)
-		now += 200 * time.Millisecond
-		live.Answer(Key{}, now)
-	}
-	dead.Send(Key{}, smallBytes, now)
-	dead.Send(Key{}, SlowWindow, now)
-	now += 4 * time.Second
-	carry(smallBytes)
-	if a.Allows(Rounds, now) {
-		t.Error("room although only a small request has overtaken the silent path")
-	}
-	carry(SlowWindow)
-	if !a.Allows(Rounds, now) {
-		t.Error("no room although a whole window has overtaken the silent path")
-	}
-	live.Send(Key{}, SlowWindow, now)
-	if a.Allows(Rounds, now) {
-		t.Error("room although the other path has filled the window")
+	for _, c := range []struct {
+		name         string
+		after, delay time.Duration // of a request on another path
+		bytes        int
+		hasRoom      bool
+	}{
+		{"a small request along with its own", 0, 200 * time.Millisecond, smallBytes, false},
+		{"a small request that has met a queue", 3 * time.Second, time.Second, smallBytes, false},
+		{"a small request on an empty link", 3 * time.Second, 200 * time.Millisecond, smallBytes, true},
+		{"a whole window", time.Second, 2 * time.Second, 2 * SlowWindow, true},
+	} {
+		a, start := &Access{mode: Leaf}, time.Second
+		dead, live := NewPath(a, 1), NewPath(a, 2)
+		dead.Send(Key{}, smallBytes, start)
+		dead.Send(Key{}, 2*SlowWindow, start)
+		live.Send(Key{}, c.bytes, start+c.after)
+		live.Answer(Key{}, start+c.after+c.delay)
+		now := start + 4*time.Second
+		if got := a.Allows(Rounds, now); got != c.hasRoom {
+			t.Errorf("room after %s has overtaken the silent path (want %v, got %v)", c.name, c.hasRoom, got)
+		}
+		if live.Send(Key{}, maxWindow, now); a.Allows(Rounds, now) {
+			t.Errorf("%s: room although the other path has filled the window", c.name)
+		}
 	}
 }
 
@@ -115,14 +118,14 @@ func TestSteadyPushesNeverWaitOnAFastLink(t *testing.T) {
 func TestOnlyBytesOutrunALink(t *testing.T) {
 	l := &line{rate: 10_000_000, roundTrip: 100 * time.Millisecond, now: time.Second}
 	l.SetMode(Leaf)
-	if l.AddUnstored(SlowWindow / 2); l.isOutrun() {
+	if l.AddUnstored(SlowWindow / 2); l.isOutrun(l.now) {
 		t.Error("writes that fit the slowest link's window count as a backlog")
 	}
-	if l.AddUnstored(4 * SlowWindow); !l.isOutrun() {
+	if l.AddUnstored(4 * SlowWindow); !l.isOutrun(l.now) {
 		t.Error("several windows of writes are no backlog for a link that has shown no rate")
 	}
 	l.send(l.paths(1)[0], SlowWindow)
-	if l.answerNext(); l.isOutrun() {
+	if l.answerNext(); l.isOutrun(l.now) {
 		t.Error("they still are after the link has shown that it carries them within a second")
 	}
 }

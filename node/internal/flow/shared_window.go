@@ -82,23 +82,28 @@ func (a *Access) hasFewReceiptRequests() bool {
 	return true
 }
 
-// fitsBeaconWindow is fitsSlowWindow for a leaf's writes to beacons, which are due within one round. A connection whose peer has
-// crashed would hold the window for longer than that, so it leaves out the paths that the others have overtaken.
+// fitsBeaconWindow is fitsSlowWindow for a leaf's writes to beacons, which are due within one round. So it grows to what the link has
+// certainly carried in a second. A connection whose peer has crashed would hold the window for longer than a round, so it leaves out
+// the paths that the others have overtaken.
 func (a *Access) fitsBeaconWindow(now time.Duration) bool {
-	return a.inFlightOn(func(p *Path) bool { return p.isAwaited(timing.LongestSilence, now) && !p.isOvertaken(now) }) < SlowWindow
+	bytes := a.inFlightOn(func(p *Path) bool { return p.isAwaited(timing.LongestSilence, now) && !p.IsOvertaken(now) })
+	return bytes < SlowWindow || a.carriesWithin(bytes, queueTarget, now)
 }
 
-// isOvertaken reports whether a busy path has had no answer for a while, although the link has carried a whole window of later
-// requests. The connections take turns, so its bytes then wait for the peer, and not for the link. Silence alone does not show that,
-// nor does a small answer elsewhere. IsSilent would allow time for the bytes ahead of the path, which have passed already.
-func (p *Path) isOvertaken(now time.Duration) bool {
+// IsOvertaken reports whether a busy path has had no answer for a while, although the link has carried a whole window of later
+// requests, or has been empty since. Its bytes then wait for the peer, and not for the link. Silence alone does not show that, nor does
+// a small answer that was requested along with them, since the connections take turns. IsSilent would allow time for the bytes
+// ahead of the path, which have passed already.
+func (p *Path) IsOvertaken(now time.Duration) bool {
 	const leastSilence = timing.QuorumRound / 2 // outlasts a retransmission timeout, and leaves the other half for the writes
-	oldest := &p.pending[0]
-	if now < max(oldest.sentAt, p.passedAt)+leastSilence {
+	if len(p.pending) == 0 {
 		return false
 	}
+	oldest := &p.pending[0]
+	silentSince := max(oldest.sentAt, p.passedAt)
 	later := p.access.delivered - oldest.delivered - int64(max(oldest.ahead, oldest.sharedAhead))
-	return later >= SlowWindow
+	wasEmpty := p.access.promptSince >= silentSince+timing.Retry
+	return now >= silentSince+leastSilence && (later >= SlowWindow || wasEmpty)
 }
 
 // IsBlocked reports whether the shared window is full, and an answer should have come by now. The link is then slow or down. A closed

@@ -1,5 +1,5 @@
-# A leaf makes 500 writes at once, just after one of its beacons is cut off. They are more than its link has been seen to carry, so it takes
-# the beacon's silence for a queue on that link, and waits 15 s for it (availability/quorum-serves).
+# A leaf makes 500 writes at once, just after one of its beacons is cut off. They are more than its link has been seen to carry, but it
+# must not take the beacon's silence for a queue on that link (availability/quorum-serves).
 duration: 40s
 network: {latency: 100ms, congestion: true}
 placements: [{space: project, on: [s1, s2, s3]}]

@@ -1,5 +1,5 @@
-# A leaf asks for a receipt, but turns away that peer's pull of the write's ancestors, because it supplies one peer at a time even
-# on a fast link (durability/durable-latency).
+# A leaf with a fast link asks for a receipt. It must serve that peer's pull of the write's ancestors, although another peer has a pull
+# open (durability/durable-latency).
 lgos-sim-plan: 1
 seed: 62
 nodes: 5

@@ -1,5 +1,4 @@
-# All honest hosts are leaves on fast links. Each supplies one peer at a time, and turns away the pulls of the others for half a
-# minute (delivery/timely-delivery).
+# Most hosts are leaves with fast links, so they must serve each other's pulls at once (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 92
 nodes: 5

@@ -36,13 +36,13 @@ assert: [{metric: time to durable p100, below: 1s}]`), Options{Checker: "asserti
 	requireMatch(t, r.Cause, `by the fault stalled-disk on .* waits for the answer of the beacon .*; host \d, \d or \d waits for a strict commit$`)
 }
 
-// TestCausesOnSlowLinks explains open faults of the node. A change of its timing acts like another network seed, so the test takes the
+// TestCausesOnSlowLinks explains an open fault of the node, and a flood. A change of its timing acts like another network seed, so the test takes the
 // first seed at which each shows. Once a fault is fixed, its plan needs harsher conditions.
 func TestCausesOnSlowLinks(t *testing.T) {
 	slow.Skip(t)
 	for _, c := range []struct{ plan, property, want string }{
 		{"many-spaces", "delivery/eventual-delivery", `cause .* by the full \w+ of host 2 \(64 kbit/s, \d+ % consent checks.*; \d+ of the host's connections .* fails`},
-		{"flooded-holder", "convergence/file-fetch-served", `cause .* by the full downlink of host \d .* from Byzantine host 1\).* fails .* wait .* host 6 .*jammed since`},
+		{"flooded-holder", "assertions", `cause .* by the full downlink of host \d .* from Byzantine host 1\).* fails .* wait .* host \d .*jammed since`},
 	} {
 		t.Run(c.plan, func(t *testing.T) {
 			file := filepath.Join("testdata", c.plan+".yaml")

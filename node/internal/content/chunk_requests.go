@@ -144,14 +144,15 @@ func (d *download) awaitsTimelyRequest() bool {
 	return slices.ContainsFunc(d.inFlight, isAwaited)
 }
 
-// waitsAtHolder reports whether a request of the download is probably queued at a holder that is alive. One with a slow uplink may
-// send a chunk only every 12 s, since its operations go first.
-func (s *Store) waitsAtHolder(d *download) bool {
+// waitsForSlowLink reports whether the download probably waits for the node's own link, or for that of a holder that is alive. A slow
+// holder may send a chunk only every 12 s, since its operations go first. While it is jammed it answers nothing, and as it becomes a leaf
+// it closes its connections.
+func (s *Store) waitsForSlowLink(d *download) bool {
 	now := s.Host.Now()
-	isQueued := func(q chunkRequest) bool {
-		return !q.from.relayed() && q.IsCarried() && now < s.Host.HeardAt(q.from.Addr)+stallTimeout
+	isAwaited := func(x *source) bool {
+		return !x.relayed() && (d.usable(x) || x.probe.IsCarried()) && now < x.heardAt+stallTimeout
 	}
-	return now < d.progressAt+queueTimeout && slices.ContainsFunc(d.inFlight, isQueued)
+	return now < d.progressAt+queueTimeout && (slices.ContainsFunc(d.sources, isAwaited) || s.Host.Pace().LongFetches)
 }
 
 // demote puts a source that has failed last.

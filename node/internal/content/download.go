@@ -18,7 +18,7 @@ const (
 	widenAfter   = time.Second      // when idle for this long, it probes maxProbed stores, and not maxUsed
 	chunkTimeout = 2 * time.Second  // the least silence before a chunk is overdue. When idle for this long, it seeks, and uses relays
 	stallTimeout = 10 * time.Second // when idle for this long, it fails once every source has had its turn
-	queueTimeout = 25 * time.Second // or for this long, while a request waits at a holder that is heard
+	queueTimeout = 25 * time.Second // or for this long, while a slow link explains it
 )
 
 // download gets the missing blocks of an item, for clients or in order to keep it for other hosts.
@@ -51,7 +51,8 @@ type source struct {
 	supplied bool
 	probe    flow.Request // the last one
 	probeAt  time.Duration
-	list     []byte // the parts of a long list that it has sent so far
+	heardAt  time.Duration // when its last packet arrived, also on a connection that has closed
+	list     []byte        // the parts of a long list that it has sent so far
 
 	relayPath *flow.Path // see pathOf
 
@@ -134,6 +135,9 @@ func (s *Store) advance(d *download) {
 	s.reviewFetches(d)
 	it.verify(s.Host.Effects())
 	s.expire(d, now)
+	for _, x := range d.sources {
+		x.heardAt = max(x.heardAt, s.Host.HeardAt(x.Addr))
+	}
 	idle := now - d.progressAt
 	d.relaying = d.relaying || d.local() || idle >= chunkTimeout
 	untried := func(x *source) bool { return d.usable(x) && x.failedAt <= d.progressAt }
@@ -142,7 +146,7 @@ func (s *Store) advance(d *download) {
 		s.end(d)
 	case it.complete():
 		s.finish(d)
-	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried) && !d.awaitsTimelyRequest() && !s.waitsAtHolder(d):
+	case idle >= stallTimeout && !slices.ContainsFunc(d.sources, untried) && !d.awaitsTimelyRequest() && !s.waitsForSlowLink(d):
 		for _, f := range d.fetches {
 			s.reply(d, f, nil, unavailable())
 		}

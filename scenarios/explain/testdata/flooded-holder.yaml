@@ -68,6 +68,7 @@ scenario:
       why: shrunk to what makes convergence fail
   durable_why: the plan was shrunk for another failure
   searchable: true
+  assert: [{metric: time to durable p100, below: 5s}]
   placements:
     - space: project
       "on":

@@ -1,5 +1,5 @@
 # A phone fetches a file from another. A hoarder fills the downlinks of both until they become leaves and disconnect it. A new
-# connection or an answer then takes over 10 s, and the fetch gives up (convergence/file-fetch-served).
+# connection or an answer then takes over 10 s, and the fetch must not give up meanwhile (convergence/file-fetch-served).
 lgos-sim-plan: 1
 seed: 2259699749350594
 luck: 5

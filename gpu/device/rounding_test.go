@@ -68,7 +68,7 @@ func TestFusingDeviceRunsFloatsOnlyUnderATolerance(t *testing.T) {
 		if strict.Has(gpu.MatMul) || strict.Has(gpu.CosineTopK) || !strict.Has(gpu.MatMulInt8) || strict.Info().Inexact != "" {
 			t.Errorf("fusing from %d terms, without a tolerance: %+v", from, strict.Info())
 		}
-		tolerant, err := SelfTestedTolerantly(fusing{NewCPU(), from})
+		tolerant, err := selfTestedTolerantly(fusing{NewCPU(), from})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -119,7 +119,7 @@ func TestToleranceExcusesOnlyRounding(t *testing.T) {
 		"a repeated vector":  {NewCPU(), gpu.CosineTopK, func(out []byte) { copy(out[len(out)-8:], out) }},
 		"an index too large": {NewCPU(), gpu.CosineTopK, func(out []byte) { le.PutUint32(out, math.MaxUint32) }},
 	} {
-		tested, err := SelfTestedTolerantly(d)
+		tested, err := selfTestedTolerantly(d)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -142,4 +142,8 @@ func TestEveryFloatKernelHasATolerance(t *testing.T) {
 			t.Errorf("%s: Close must be set for floats only, accept the reference's output and refuse a shorter one", k.Name)
 		}
 	}
+}
+
+func selfTestedTolerantly(d Device) (Device, error) {
+	return restricted(d, selfTest(d, Options{Tolerant: true}))
 }

@@ -138,12 +138,6 @@ func restricted(d Device, r selfTestResult) (Device, error) {
 	return &testedDevice{d, r}, nil
 }
 
-// SelfTestedTolerantly returns a device that another package implements, restricted to the kernels that pass the self-test of
-// Options.Tolerant. If none does, it closes the device and returns an error.
-func SelfTestedTolerantly(d Device) (Device, error) {
-	return restricted(d, selfTest(d, Options{Tolerant: true}))
-}
-
 func (t *testedDevice) Has(kernel string) bool { return t.usable[kernel] }
 
 func (t *testedDevice) Do(kernel string, input []byte) ([]byte, error) {

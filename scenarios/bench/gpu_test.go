@@ -144,7 +144,9 @@ func TestGPUTableNamesSoftwareRenderersAndMissingDevices(t *testing.T) {
 // rounding is a GPU whose floating-point results differ from the reference's in the last place.
 type rounding struct{ device.Device }
 
-func (rounding) Info() device.Info { return device.Info{Kind: device.WebGPU, Adapter: "stand-in"} }
+func (rounding) Info() device.Info {
+	return device.Info{Kind: device.WebGPU, Adapter: "stand-in", Usable: true, Inexact: gpu.MatMul + ", " + gpu.CosineTopK}
+}
 
 func (r rounding) Do(kernel string, input []byte) ([]byte, error) {
 	out, err := r.Device.Do(kernel, input)
@@ -156,10 +158,7 @@ func (r rounding) Do(kernel string, input []byte) ([]byte, error) {
 
 // A GPU that rounds differently is timed on every kernel, but its profile has the CPU's time where a node would use that.
 func TestProfileOfAGPUThatRoundsDifferently(t *testing.T) {
-	d, err := device.SelfTestedTolerantly(rounding{device.NewCPU()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	d := rounding{device.NewCPU()}
 	b := &gpuBench{GPUOptions: GPUOptions{Least: time.Nanosecond, Devices: []string{device.WebGPU}}, devices: []device.Device{d, device.NewCPU()}}
 	for _, name := range []string{gpu.MatMul, gpu.CosineTopK, gpu.PrefixSum} {
 		k, _ := gpu.Find(name)

@@ -72,7 +72,8 @@ func (c *Checker) silenceDefect(h sim.HostID, t *model.Operation) *truth.KnownGa
 func (c *Checker) lostConsentDefect(h sim.HostID, space decode.Key) *truth.KnownGap {
 	k := hostSpace{h, space}
 	r := c.lastConsent[k]
-	if r == nil || !r.On || !r.HostDown || !c.idle.everWithdrew[k] || c.reportedConsent[h] {
+	crashedWhileConsenting := r != nil && r.On && r.HostDown
+	if !crashedWhileConsenting || !c.idle.everWithdrew[k] || c.reportedConsent[h] {
 		return nil
 	}
 	return truth.GapIn(c.History.Truth.Host(h), r.Life, truth.ForgetsConsent)

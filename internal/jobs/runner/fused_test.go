@@ -63,15 +63,18 @@ func (r rounding) Do(kernel string, input []byte) ([]byte, error) {
 	return out, err
 }
 
+func (r rounding) Info() device.Info {
+	info := r.Device.Info()
+	info.Inexact = gpu.MatMul + ", " + gpu.CosineTopK
+	return info
+}
+
 // A GPU that rounds differently gets only the jobs that no task compares byte for byte. The simulated one spares the same.
 func TestAnInexactDeviceGetsOnlyJobsWithATolerance(t *testing.T) {
 	if maxPublicInput != compute.MaxInput {
 		t.Fatalf("a public task's input has up to %d bytes, not %d", compute.MaxInput, maxPublicInput)
 	}
-	d, err := device.SelfTestedTolerantly(rounding{device.NewCPU()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	d := rounding{device.NewCPU()}
 	for _, c := range []struct {
 		kernel  string
 		size    int

@@ -314,10 +314,14 @@ func (s *Store) nextChunk(d *download, x *source) (index int, found bool) {
 	return 0, false
 }
 
-// advanceAll advances the downloads, first the one that has waited longest for room.
+// advanceAll advances the downloads, first the one that has waited longest for room. Those that only keep content come last, or a user's
+// fetch from a slow author would last as long as all that author's uploads.
 func (s *Store) advanceAll() {
+	rank := func(d *download) int { return -min(len(d.fetches), 1) }
 	inTurn := slices.Clone(s.downloads)
-	slices.SortStableFunc(inTurn, func(a, b *download) int { return cmp.Compare(a.requestedAt, b.requestedAt) })
+	slices.SortStableFunc(inTurn, func(a, b *download) int {
+		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.requestedAt, b.requestedAt))
+	})
 	for _, d := range inTurn {
 		s.advance(d)
 	}

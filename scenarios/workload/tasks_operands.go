@@ -147,9 +147,13 @@ func (c *requesterClient) resubmits(h *sim.Hands, t *requestedTask, code step.De
 	return true
 }
 
-// mayRemove sometimes removes the operand of a task that is done. The node refuses while another task needs it.
+// mayRemove sometimes removes the operand of a task that is done, or all operands. The node spares those that another task needs.
 func (c *requesterClient) mayRemove(h *sim.Hands, t *requestedTask) {
-	if t.operand != nil && c.remove > 0 && h.Rand().Float64() < c.remove {
+	switch {
+	case t.operand == nil || c.remove == 0 || h.Rand().Float64() >= c.remove:
+	case h.Rand().IntN(4) == 0:
+		c.ask(h, "remove_operand", map[string]any{"all": true})
+	default:
 		c.ask(h, "remove_operand", map[string]any{"operand": t.operand.hash[:]})
 	}
 }

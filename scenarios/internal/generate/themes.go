@@ -125,8 +125,11 @@ func themes() []theme {
 		{name: "departures", since: 7, add: (*focusedDraft).departures},
 		{name: "tables", since: 7, add: (*focusedDraft).tables},
 		{name: "erasure", since: 7, add: (*focusedDraft).erasure},
-		{name: "ingestion", since: 7, add: inApplication("ingestion"), faults: words("tab-crash full-disk")},
+		{name: "ingestion", since: 7, add: (*focusedDraft).ingestion, faults: words("tab-crash full-disk")},
 		{name: "across", since: 7, add: (*focusedDraft).across, requests: words("view_across")},
+		transfersTheme(),
+		{name: "erased-jobs", since: 7, add: (*focusedDraft).erasedJobs, faults: words("tab-crash")},
+		{name: "private-agents", since: 7, add: (*focusedDraft).privateAgents},
 	}
 }
 
@@ -276,94 +279,6 @@ func (x *focusedDraft) files() {
 	x.sometimesLoseDisksInTurn()
 }
 
-// addTasks adds the workload of private tasks, after those that a strategy has required.
-func (x *focusedDraft) addTasks() *workload.Tasks {
-	x.addWork("tasks")
-	x.workOn("register")
-	if !x.Has(needs.WillingWorkers) && x.OneIn("any requests", 3) {
-		x.workOn("tasks", "tasks")
-	}
-	x.sometimes(needs.SlowDevices, 3)
-	x.sometimes(needs.OldRelease, 4) // the protocol of tasks differs from release to release
-	return x.work[slices.Index(x.Work, "tasks")].(*workload.Tasks)
-}
-
-// dismissValidators saves the host of the validators.
-func (x *focusedDraft) dismissValidators(t *workload.Tasks) {
-	x.Groups = slices.DeleteFunc(x.Groups, func(g needs.Group) bool { return slices.Contains(t.Validators, g.Name) })
-	t.Validators = nil
-}
-
-// verifiedBy returns a theme whose tasks all have one strategy of verification.
-func verifiedBy(verify string) func(*focusedDraft) {
-	return func(x *focusedDraft) {
-		x.Require(needs.DeviceJobs)
-		x.Exclude(needs.TestedProducts)
-		if verify == "bisection" || x.OneIn("long jobs", 4) {
-			x.Require(needs.LongJobs)
-		}
-		if x.Has(needs.Inexact) { // those are other jobs
-			x.Exclude(needs.LongJobs)
-		}
-		if verify != "quorum" { // only that strategy withstands a clique
-			x.Exclude(needs.LargeQuorum)
-		}
-		if x.OneIn("faulty device", 6) {
-			x.addFault(needs.Pick(x, "fault", "gpu-loss", "gpu-loss", "poisoned-model"))
-		}
-		if x.Has(needs.LongJobs) {
-			x.Exclude(needs.Inference)
-		}
-		t := x.addTasks()
-		t.Verify = []string{verify}
-		if t.Steps > 0 {
-			t.Size, t.Steps = 8, needs.Pick(x, "steps", 2, 5, 8, 19)
-		}
-		if slices.ContainsFunc(t.Kernels, func(job string) bool { return slices.Contains(workload.Analyses(), job) }) {
-			x.Exclude(needs.DeviceJobs) // analyses belong to the theme jobs
-		}
-		if verify != "validator" && (verify == "quorum" || x.OneIn("no validator", 2)) {
-			x.dismissValidators(t)
-		}
-	}
-}
-
-// testedProducts has tasks under Freivalds' test, which needs no validator.
-func (x *focusedDraft) testedProducts() {
-	x.Require(needs.DeviceJobs, needs.TestedProducts)
-	if x.OneIn("faulty device", 6) {
-		x.addFault("gpu-loss")
-	}
-	x.dismissValidators(x.addTasks())
-}
-
-// jobs has tasks that query, index or analyse what users write.
-func (x *focusedDraft) jobs() {
-	t := x.addTasks()
-	*t = workload.Tasks{
-		Workers: t.Workers, Validators: t.Validators, Requesters: t.Requesters, Tasks: x.Int("tasks", 3, 8),
-		Deadline: t.Deadline, Priorities: t.Priorities, Burst: min(t.Burst, 4), Verify: needs.Some(x, "strategies", 2, "quorum", "adaptive"),
-	}
-	x.dismissValidators(t)
-	x.Work, x.work, x.Apps = []string{t.Kind()}, []workload.Spec{t}, nil // the users write what the jobs read
-	if x.OneIn("queries", 3) {
-		t.Kernels = []string{"graph.query", "graph.index", "graph.view"}
-		x.workOn("messages", "messages")
-		return
-	}
-	t.Kernels = needs.Some(x, "analyses", 2, workload.Analyses()...)
-	t.Linked = x.Maybe("linked", 2, 40, 90)
-	x.focus.Subjects = []string{"goals"}
-}
-
-func (x *focusedDraft) publicTasks() {
-	x.addWork("compute")
-	x.workOn("register")
-	if !x.Has(needs.WillingWorkers) && x.OneIn("any requests", 2) {
-		x.workOn("compute")
-	}
-}
-
 // disk lets hosts boot again and again from snapshots, packs and indexes.
 func (x *focusedDraft) disk() {
 	written := needs.Pick(x, "written", append(valueSubjects(), "text", "messages", "messages")...)
@@ -476,6 +391,10 @@ func (x *focusedDraft) rollout() {
 	x.addSetting(needs.Rollout)
 	x.Exclude(needs.OldRelease)
 	onAnyValue(x)
+	if x.Version >= 7 && x.OneIn("busy links", 4) { // the launcher shares their send credit with the node
+		broadcasts := requiredWork(x, &workload.Broadcasts{})
+		x.then(func(*spec.Scenario) { broadcasts.Bytes = 16 << 10 })
+	}
 }
 
 // releases has hosts of old releases work with the newest, and change to it, while an owner may upgrade the space.

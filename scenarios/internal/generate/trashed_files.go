@@ -47,3 +47,16 @@ func (x *focusedDraft) supplyAbsenceBeyondRetention(s *spec.Scenario) {
 		Who: fault.Who{Groups: x.focus.Groups}, When: fault.When{Begin: begin, End: s.Duration},
 	}})
 }
+
+// ingestion has users import files. In some runs they also delete and restore the documents, and are away at the end of the retention.
+func (x *focusedDraft) ingestion() {
+	inApplication("ingestion")(x)
+	if !x.OneIn("absence", 3) {
+		return
+	}
+	x.workOn("trash", "trash", "trash")
+	x.focus.Operations += 24
+	x.Require(needs.Beacons)
+	x.Last(48 * time.Second)
+	x.then(x.supplyAbsenceBeyondRetention)
+}

@@ -1,5 +1,7 @@
 package appuser
 
+import "github.com/lifegraph-os/lgos-sim/node/step"
+
 // ownFiles is a user who shares small files of every sort, deletes them with or without their containers, and restores them.
 type ownFiles struct {
 	*Focused
@@ -49,11 +51,13 @@ func (u *ownFiles) share(s *Session) {
 		}
 		u.shared = append(u.shared, way)
 	}
-	switch s.Rand().IntN(3) {
-	case 0:
+	switch sort := s.Rand().IntN(7); {
+	case sort < 2:
 		u.attach(s, data, added)
-	case 1:
+	case sort < 4:
 		u.offer(s, data, added)
+	case sort == 4 && u.HasDevice:
+		u.ingest(s, added)
 	default:
 		s.Write("create_document", Fields{"title": "Album" + s.Canary()}, func(document []byte) {
 			s.Write("add_image", Fields{"document": document, "data": data}, func([]byte) {
@@ -75,6 +79,18 @@ func (u *ownFiles) attach(s *Session, data []byte, added func(...ownFile)) {
 		s.Write("add_attachment", Fields{"message": message, "name": "notes" + s.Canary(), "media_type": "text/plain", "data": data}, func(file []byte) {
 			added(ownFile{"delete_message", Fields{"message": message}}, ownFile{"remove_attachment", Fields{"attachment": file}})
 		})
+	})
+}
+
+// ingest imports a page, whose image is then the content of the document itself.
+func (u *ownFiles) ingest(s *Session, added func(...ownFile)) {
+	name, file := sampleFile(0, s.Canary())
+	s.Request("ingest_file", Fields{"file": file, "name": name}, func(r *step.Reply) bool {
+		result := Decode(r.Body)
+		if result.Text("state") == "done" {
+			added(ownFile{"delete_document", Fields{"document": result.Bytes("document")}})
+		}
+		return result.Text("state") != "running"
 	})
 }
 

@@ -62,7 +62,7 @@ func Subjects() []Subject {
 		{"calls", wire.V4, callRequests, 20, callsActivity},
 
 		{"files", wire.V5, fileRequests, 0, filesActivity},
-		{"own-files", wire.V6, fileRequests + " create_document delete_document delete_room delete_message trash", 0, ownFilesActivity},
+		{"own-files", wire.V6, fileRequests + " create_document delete_document delete_room delete_message ingest_file trash", 0, ownFilesActivity},
 		{"ingestion", wire.V4, "ingestion fetch_image view_document view_documents", 0, ingestionActivity},
 		{"storage", wire.V4, "storage", 0, storageActivity},
 		{"finality", wire.V6, "view_finality view_charter view_invalidated", 100, collisionsOnly},

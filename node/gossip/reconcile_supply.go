@@ -200,9 +200,13 @@ func (s *spaceSync) dropAbandoned(p *partner) {
 	}
 	for _, q := range s.partners {
 		isOtherLink := q != p && q.peerRecord == p.peerRecord
-		if isOtherLink && s.isServing(q) && q.server.theirs < p.server.theirs {
-			q.server.isTurnedAway, q.server.isSending = true, false
+		if !isOtherLink || !s.isServing(q) || q.server.theirs >= p.server.theirs {
+			continue
 		}
+		if q.server.isSending && q.server.unanswered == 0 { // its last Resume still waits for room, and no later one will come
+			s.send(q, &wire.Progress{Session: q.server.Session, State: wire.More})
+		}
+		q.server.isTurnedAway, q.server.isSending = true, false
 	}
 }
 

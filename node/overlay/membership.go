@@ -106,7 +106,7 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 			v.onWelcome(l, out)
 		}
 	case *wire.Disconnect:
-		o.noteDisconnect(l, f.Space)
+		o.noteDisconnect(l, f)
 		if v := o.sharedView(l, f.Space); v != nil {
 			v.onDisconnect(l, f, out)
 		}

@@ -173,13 +173,17 @@ func (o *Overlay) noteWelcome(l *Link, space op.SpaceID) {
 }
 
 // noteDisconnect takes a Disconnect, which refuses a request or declines a grant. From a neighbour it is an eviction, and a probe
-// that has crossed it is still answered.
-func (o *Overlay) noteDisconnect(l *Link, space op.SpaceID) {
+// that has crossed it is still answered. Only a refusal names peers. It must not count for a grant even if the request is no longer
+// pending, since a probe of the peer may have been taken for its answer.
+func (o *Overlay) noteDisconnect(l *Link, f *wire.Disconnect) {
 	path := l.paths.up
-	if path == nil || l.First(space) {
+	if path == nil || l.First(f.Space) {
 		return
 	}
-	key := path.Older(grantKey(space), requestKey(space))
+	key := requestKey(f.Space)
+	if len(f.Peers) == 0 {
+		key = path.Older(grantKey(f.Space), key)
+	}
 	if l.paths.grant != nil && key == grantKey(l.Shared[0]) {
 		l.paths.grant = nil
 	}

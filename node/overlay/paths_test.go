@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
+	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
@@ -30,6 +31,16 @@ func TestPeersProbeAnswersNoGrant(t *testing.T) {
 	r.Take(l, &wire.Disconnect{Space: theSpace}, &r.out)
 	if !l.Upload().IsIdle() {
 		t.Fatal("the refusal was not taken for the answer to a grant")
+	}
+}
+
+func TestRefusalAnswersNoGrant(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.accept(15, 15, false)
+	r.Probe(l, &r.out)
+	r.Take(l, &wire.Disconnect{Space: theSpace, Peers: []step.Addr{99}}, &r.out)
+	if l.Upload().IsIdle() {
+		t.Fatal("the refusal of an earlier request was taken for the answer to a grant")
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/step"
-	"github.com/lifegraph-os/lgos-sim/node/wire"
 )
 
 // In the mesh, every neighbour pushes to a node, polls it and pulls from it, and the node does the same for them. On a slow link
@@ -110,7 +109,7 @@ func (o *Overlay) dismiss(l *Link, out *step.Effects) {
 	for _, space := range slices.Clone(l.active) {
 		v := o.view(space)
 		if isKept {
-			v.Send(l, step.Reliable, &wire.Disconnect{Space: space}, out)
+			v.sendLeave(l, out)
 		}
 		v.removeActive(l, out)
 		v.learn([]step.Addr{l.Peer}, nil)

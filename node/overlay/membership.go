@@ -101,8 +101,8 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 			v.onNeighbour(l, f, out)
 		}
 	case *wire.Welcome:
-		o.noteWelcome(l, f.Space)
-		if v := o.sharedView(l, f.Space); v != nil {
+		isObsolete := o.noteWelcome(l, f.Space)
+		if v := o.sharedView(l, f.Space); v != nil && !isObsolete {
 			v.onWelcome(l, out)
 		}
 	case *wire.Disconnect:

@@ -22,6 +22,7 @@ type paths struct {
 	grant    *flow.Request // the probe that granted a slot, until the peer has reacted to it
 
 	hasRefused bool // the node has refused the peer a slot in the space of its grants, and has not asked for one since
+	hasLeft    bool // the node has given up its slot in that space, and has not asked for one since
 
 	probeMark     trafficMark // of one probe at a time
 	hadQuietProbe bool        // one has been answered that cannot have met a queue on the node's own link
@@ -83,6 +84,9 @@ func (o *Overlay) MeasureData(l *Link, bytes int, out *step.Effects) {
 // AnswersProbes reports whether the link's peer can be probed.
 func (l *Link) AnswersProbes() bool { return l.usesViews && len(l.Shared) > 0 }
 
+// grantsIn reports whether both ends of the link probe with grants in a space.
+func (l *Link) grantsIn(space op.SpaceID) bool { return len(l.Shared) > 0 && space == l.Shared[0] }
+
 // sendProbe asks a neighbour to confirm that it is one. Any other peer is granted a slot that it has not asked for, which every
 // release declines at once.
 //
@@ -103,7 +107,7 @@ func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
 
 // sendNeighbour sends any neighbour request. Each counts as a probe, since an answer does not say to which it belongs.
 func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
-	l.paths.hasRefused = false
+	l.paths.hasRefused, l.paths.hasLeft = false, false
 	o.registerProbe(l, requestKey(f.Space))
 	o.Send(l, step.Reliable, f, out)
 }
@@ -129,7 +133,7 @@ func grantKey(space op.SpaceID) flow.Key {
 // withdrawCrossedProbe handles a peer's request to become a neighbour. The peer takes a probe that has crossed it for the grant, and
 // does not answer. Each later answer would then count for an earlier probe.
 func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
-	if l.paths.grant == nil || space != l.Shared[0] {
+	if l.paths.grant == nil || !l.grantsIn(space) {
 		return
 	}
 	l.Upload().Withdraw(l.paths.grant)
@@ -144,7 +148,7 @@ func (o *Overlay) withdrawCrossedProbe(l *Link, space op.SpaceID) {
 // A peer that believes that it is a neighbour sends probes, which have no lot, until the first refusal arrives. A grant behind that
 // refusal is declined as usual. If it were withdrawn, its answer would count for a later grant, and for all the data before that.
 func (o *Overlay) noteRefusal(l *Link, f *wire.Neighbour) {
-	if f.Space != l.Shared[0] {
+	if !l.grantsIn(f.Space) {
 		return
 	}
 	if isProbe := f.Lot == 0; !isProbe || !l.paths.hasRefused {
@@ -158,18 +162,23 @@ func (o *Overlay) noteRefusal(l *Link, f *wire.Neighbour) {
 
 // noteWelcome takes a Welcome, which answers only a request. From a peer that is no neighbour yet, it may be a probe that has crossed
 // the request.
-func (o *Overlay) noteWelcome(l *Link, space op.SpaceID) {
+//
+// It reports whether the node has left the slot since that request. Such a Welcome must not be declined: the Disconnect is already
+// under way, and the peer would take a second one for the answer to a grant, and then each answer for that of the next grant.
+func (o *Overlay) noteWelcome(l *Link, space op.SpaceID) (isObsolete bool) {
 	path := l.paths.up
 	if path == nil {
-		return
+		return false
 	}
 	answer := path.AnswerInDoubt
 	if l.First(space) {
 		answer = path.Answer
 	}
-	if answer(requestKey(space), o.now) {
-		o.noteRoundTrip(l)
+	if !answer(requestKey(space), o.now) {
+		return false
 	}
+	o.noteRoundTrip(l)
+	return l.paths.hasLeft && l.grantsIn(space)
 }
 
 // noteDisconnect takes a Disconnect, which refuses a request or declines a grant. From a neighbour it is an eviction, and a probe

@@ -94,3 +94,23 @@ func TestPeersProbeWithdrawsNoGrantBehindARefusal(t *testing.T) {
 		t.Error("a grant that has crossed a new request is still awaited")
 	}
 }
+
+// The peer would take a second Disconnect for the answer to a grant that is still in its queue.
+func TestAnswerToAProbeIsNotDeclinedAfterLeaving(t *testing.T) {
+	r := newProbedRig(NeverLeaf)
+	l := r.Link(11)
+	r.run(time.Second)
+	r.Probe(l, &r.out)
+	r.view(theSpace).evict(l, &r.out)
+	isDeclined := func() bool {
+		before := len(r.out.List)
+		r.Take(l, &wire.Welcome{Space: theSpace}, &r.out)
+		return len(r.out.List) > before
+	}
+	if isDeclined() || l.First(theSpace) {
+		t.Error("the answer to the probe was declined or accepted, although the node had left")
+	}
+	if !isDeclined() {
+		t.Error("the peer's grant was not declined")
+	}
+}

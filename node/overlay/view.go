@@ -14,7 +14,7 @@ const protectedOutbound = 2
 
 // view holds the active and passive views of one space. When no frames are in flight, both ends of a link agree on
 // whether they are neighbours: an end that lists the other has last sent Neighbour or Welcome, and an end that does not
-// add the sender answers either with Disconnect.
+// add the sender answers either with Disconnect, unless one is already under way.
 type view struct {
 	*Overlay
 	space                op.SpaceID
@@ -171,9 +171,17 @@ func (v *view) evict(l *Link, out *step.Effects) {
 		v.closeLink(l, false, out)
 		return
 	}
-	v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space}, out)
+	v.sendLeave(l, out)
 	v.removeActive(l, out)
 	v.learn([]step.Addr{l.Peer}, nil)
+}
+
+// sendLeave tells a neighbour that it is none any more.
+func (v *view) sendLeave(l *Link, out *step.Effects) {
+	if l.grantsIn(v.space) {
+		l.paths.hasLeft = true
+	}
+	v.Send(l, step.Reliable, &wire.Disconnect{Space: v.space}, out)
 }
 
 func (v *view) attach(l *Link, out *step.Effects) {

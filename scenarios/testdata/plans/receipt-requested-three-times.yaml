@@ -1,5 +1,5 @@
-# A phone with a downlink of 64 kbit/s returns to photos and a backlog. An author sends it a request for a receipt a third time, while the
-# earlier copies are still queued (delivery/bounded-repeats).
+# A phone with a downlink of 64 kbit/s returns to photos and a backlog, and leaves the mesh. It declined the answer to its last probe, so
+# the author took each later answer for that of the next grant, and repeated requests that were still queued (delivery/bounded-repeats).
 lgos-sim-plan: 1
 seed: 2926080423483809
 nodes: 3

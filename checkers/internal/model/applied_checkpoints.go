@@ -80,8 +80,15 @@ func (b *History) forgetCheckpoints(e *sim.Event) {
 // MayHaveErasedSince reports whether a host has applied a checkpoint that may erase text of a space, and that it lacked at a time.
 func (b *History) MayHaveErasedSince(h sim.HostID, s *Space, at time.Duration) bool {
 	later := b.checkpointsSince(h, s, at)
-	erases := len(later) > 0 && slices.ContainsFunc(later, s.ErasuresUpTo(later[len(later)-1]).Erases)
-	return erases || b.hasUnresolvedCertificate(h, s.ID, at)
+	isLater := func(c *Checkpoint) bool { return slices.Contains(later, c) }
+	// The last one applied need not be the newest: a boot applies older ones again, and its disk may lack the newest.
+	for _, c := range later {
+		isNewest := !slices.ContainsFunc(c.Children, isLater)
+		if isNewest && slices.ContainsFunc(later, s.ErasuresUpTo(c).Erases) {
+			return true
+		}
+	}
+	return b.hasUnresolvedCertificate(h, s.ID, at)
 }
 
 // hasUnresolvedCertificate reports whether, since a time, a host has applied a certificate that follows a Byzantine operation that no

@@ -119,7 +119,7 @@ clean: ## remove what was built, not what setup installed
 quick: ## while editing: gofmt, eight scenarios, and the main unit tests
 	@scripts/test.sh quick
 
-test: ## the tests for every commit (STAGES='docs unit' picks some stages)
+test: ## the tests for every commit (WIDE=1 adds what CI adds, STAGES=docs picks stages)
 	@scripts/test.sh short
 
 test-all: ## make test with the slow tests, and every build and mutant (RESUME=1 continues)

@@ -3,6 +3,7 @@
 # two-writers is designed for few hosts and gets 8; twice replays its generated trace, which is short.
 # With SMALL=1, so does run. It then gives each scenario its test size from internal/run/priority/scenarios.txt, and leaves out
 # translated-call. A scenario that the table lacks gets its own number of nodes, up to NODES.
+# With COVERING=1 as well, it leaves out the scenarios of the table that add no property to those before them.
 # With PART=I/N, twice takes every N-th scenario, starting with the I-th; two-writers belongs to part 0.
 # run writes each record, plan and report to OUT/SCENARIO-SEED, and a line per run to OUT/index.txt (--out OUT, default
 # results/runs). The script exits with the worst exit code.
@@ -20,6 +21,11 @@ listed_sizes() {
       return split(time, parts, "m") == 2 ? 60 * parts[1] + parts[2] : time + 0
     }
     /^[a-z]/ { print int(seconds($3)), $1 ":" $2 }' internal/run/priority/scenarios.txt | sort -rn | cut -d ' ' -f 2
+}
+
+# adding_no_property prints the scenarios of the table that no property follows.
+adding_no_property() {
+  awk '/^[a-z]/ { if (name) print name; name = $1 } /^\t/ { name = "" } END { if (name) print name }' internal/run/priority/scenarios.txt
 }
 
 # test_sizes NAME... prints NAME:NODES for each scenario.
@@ -42,6 +48,7 @@ names=$($sim list --names --runnable | grep -vx two-writers) || exit
 worst=0 size=(--nodes "$nodes")
 if [ "$command" = run ]; then
   [ "${SMALL:-}" ] || exec $sim run two-writers:8 $names --nodes "$nodes" "$@"
+  [ "${COVERING:-0}" = 0 ] || names=$(grep -vxFf <(adding_no_property) <<<"$names")
   names=$(test_sizes $names) || exit
   part=0/1 size=()
 else

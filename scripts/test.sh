@@ -2,6 +2,7 @@
 # Runs the stages of `make quick` (test.sh quick), `make test` (test.sh short) or `make test-all` (test.sh all), and prints the time
 # of each and the slowest tests. Each runs the same checks on every commit. A stage that fails does not stop the others,
 # unless they need it. docs/contributing/testing.md describes the stages.
+# With WIDE=1, test.sh short also runs every scenario, and the stages modules and mutants, as test.sh all always does.
 # STAGES='release docs' runs only these, after setup and build. With RESUME=1, test.sh all skips what has passed on the same tree.
 set -uo pipefail
 cd "$(dirname "$0")/.."
@@ -16,6 +17,11 @@ esac
 for name in ${STAGES:-}; do
   [[ " $stages " == *" $name "* ]] || { echo "test: STAGES names '$name', which is not one of: $stages" >&2; exit 3; }
 done
+wide=${WIDE:-0}
+[[ $wide == [01] ]] || { echo "test: WIDE is '$wide'; write WIDE=1 or WIDE=0" >&2; exit 3; }
+[ "$mode" != all ] || wide=1
+chosen=$stages
+[ "$mode $wide" != 'short 0' ] || chosen='release docs scenarios digests builds unit'
 resume=${RESUME:-0}
 case "$resume $mode" in
   '0 '* | '1 all') ;;
@@ -117,7 +123,8 @@ stage_scenarios() {
     bin/lgos-sim run $sample --nodes "$sample_nodes" --seed 1 --device cpu --out "$records"
     return
   fi
-  SMALL=1 scripts/each.sh run 60 --seed 1 --device cpu --out "$records" | grep -v '^pass .* digest ' && go run ./internal/repotest/propertycheck "$records"
+  SMALL=1 COVERING=$((1 - wide)) scripts/each.sh run 60 --seed 1 --device cpu --out "$records" | grep -v '^pass .* digest ' &&
+    go run ./internal/repotest/propertycheck "$records"
 }
 
 stage_digests() {
@@ -188,7 +195,7 @@ slowest_tests() {
 
 if stage setup && stage build; then
   for name in $stages; do
-    [[ " ${STAGES:-$stages} " != *" $name "* ]] || stage "$name"
+    [[ " ${STAGES:-$chosen} " != *" $name "* ]] || stage "$name"
   done
 fi
 

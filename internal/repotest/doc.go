@@ -18,7 +18,7 @@
 // with its own number, up to 60. A smaller run gives fewer properties a case, so the scenarios that "ci" runs first keep
 // larger sizes where they need them. To change a size, edit the table, run the stage, and record the new times:
 //
-//	make test STAGES=scenarios
+//	make test STAGES=scenarios WIDE=1
 //	go run ./internal/repotest/propertycheck -update results/runs/test
 //
 // # Owners

@@ -43,8 +43,9 @@ func TestEachScript(t *testing.T) {
 		{"PART=0/2", "twice 60", "twice a bb long --nodes 60\ntwice two-writers --nodes 8" + short},
 		{"PART=1/2", "twice 60", "twice misfits ab --nodes 60\n"},
 		{"SMALL=1", "run 60 --out o", "run long:24 misfits:20 ab:12 a:40 bb:60 --out o\nrun two-writers --nodes 8 --out o/two-writers-1" + short},
+		{"SMALL=1 COVERING=1", "run 60 --out o", "run ab:12 a:40 bb:60 --out o\nrun two-writers --nodes 8 --out o/two-writers-1" + short},
 	} {
-		out, code := tree.shell("scripts/each.sh "+c.args, c.env)
+		out, code := tree.shell("scripts/each.sh "+c.args, strings.Fields(c.env)...)
 		if out != c.want || (code != 0) != strings.HasSuffix(c.want, short) {
 			t.Errorf("%s each.sh %s: exit %d\n%swant\n%s", c.env, c.args, code, out, c.want)
 		}

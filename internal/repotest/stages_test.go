@@ -102,7 +102,7 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 		{"short all", "example/second", "unit"},
 	} {
 		for _, mode := range strings.Fields(c.modes) {
-			env := []string{"BROKEN=" + c.broken}
+			env := []string{"BROKEN=" + c.broken, "WIDE=1"}
 			if testing.Short() && c.stage != "docs" { // the other stages make the test several times as slow
 				env = append(env, "STAGES="+selecting(c.stage))
 			}
@@ -134,6 +134,30 @@ func TestModes(t *testing.T) {
 	}
 	if out, code := tree.runStages("short", "STAGES=units"); code != usageCode {
 		t.Errorf("an unknown stage: exit %d, want %d\n%s", code, usageCode, out)
+	}
+}
+
+// TestWide checks that CI and make test-all run what a plain make test leaves out.
+func TestWide(t *testing.T) {
+	tree := newStubbedTree(t)
+	tree.write("scripts/each.sh", "#!/usr/bin/env bash\necho covering=$COVERING\n")
+	tree.useReal(".ci/run")
+	if out, _ := tree.shell(".ci/run"); !strings.Contains(out, "test check WIDE=1") {
+		t.Errorf(".ci/run calls %s", out)
+	}
+	for _, c := range []struct {
+		mode, env string
+		isWide    bool
+	}{{"short", "WIDE=", false}, {"short", "WIDE=1", true}, {"all", "WIDE=0", true}} {
+		out, code := tree.runStages(c.mode, c.env)
+		for _, sign := range []string{"== modules", "== mutants", "covering=0"} {
+			if code != 0 || strings.Contains(out, sign) != c.isWide {
+				t.Errorf("%s with %s: exit %d; want %q: %t\n%s", c.mode, c.env, code, sign, c.isWide, out)
+			}
+		}
+	}
+	if out, code := tree.runStages("short", "WIDE=yes"); code != usageCode {
+		t.Errorf("WIDE=yes: exit %d, want %d\n%s", code, usageCode, out)
 	}
 }
 

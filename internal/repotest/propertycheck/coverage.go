@@ -77,13 +77,21 @@ func (c *coverage) idle(s suite, exemptions []exemption) (lines []string) {
 	if len(lines) == 0 {
 		return nil
 	}
-	absent := slices.DeleteFunc(slices.Clone(s.scenarios), func(name string) bool { return c.scenarios[name] })
-	if len(absent) > 0 {
-		return append(lines, fmt.Sprintf("The folder lacks the records of %s, such as %s. Run every scenario first.",
-			plural.Count(len(absent), "scenario"), absent[0]))
+	if advice := c.incomplete(s); advice != nil {
+		return append(lines, advice...)
 	}
 	return append(lines, "Make a built-in scenario that needs no pretrained model reach each of these, at seed 1 and the size "+
 		"at which make test runs it. If none can, give the reason in "+exemptionsFile+".")
+}
+
+// incomplete returns a line with the remedy if a scenario has no record.
+func (c *coverage) incomplete(s suite) []string {
+	absent := slices.DeleteFunc(slices.Clone(s.scenarios), func(name string) bool { return c.scenarios[name] })
+	if len(absent) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("The folder lacks the records of %s, such as %s. Run every scenario first: make test STAGES=scenarios WIDE=1",
+		plural.Count(len(absent), "scenario"), absent[0])}
 }
 
 // skips describes the cases of a property that were left undecided, or returns "".

@@ -88,6 +88,9 @@ func run(args []string, s suite, stdout, stderr io.Writer) int {
 	}
 	problems := slices.Concat(seen.resized(s), seen.idle(s, exemptions), seen.stale(s, exemptions))
 	if update && len(problems) == 0 {
+		problems = seen.incomplete(s) // the table would lose the test sizes of the others
+	}
+	if update && len(problems) == 0 {
 		s.table = seen.ordered(s)
 		err = os.WriteFile(s.tableFile, []byte(priority.Format(s.table)), 0o644)
 		if err != nil {

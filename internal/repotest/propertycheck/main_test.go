@@ -136,6 +136,9 @@ func TestTable(t *testing.T) {
 	expect(t, []string{"-update", folder}, s, exitFail, "first: ran with 0 nodes, but its test size in "+priority.File+" is 24")
 	s.table[0].Nodes = 0
 	s.tableFile = filepath.Join(t.TempDir(), "table")
+	partial := s
+	partial.scenarios = []string{"first", "second", "third"}
+	expect(t, []string{"-update", folder}, partial, exitFail, "lacks the records of 1 scenario")
 	expect(t, []string{"-update", folder}, s, 0, "2 of 2 properties")
 	b, err := os.ReadFile(s.tableFile)
 	if err != nil || !strings.HasSuffix(string(b), "first 0 0s\n\tdemo/a\nsecond 0 0s\n\tdemo/b\n") {

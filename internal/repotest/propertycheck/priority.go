@@ -36,7 +36,7 @@ func (c *coverage) resized(s suite) (lines []string) {
 		}
 	}
 	if len(lines) > 0 {
-		lines = append(lines, "Make the records with make test STAGES=scenarios, or change the test size.")
+		lines = append(lines, "Make the records with make test STAGES=scenarios WIDE=1, or change the test size.")
 	}
 	return lines
 }

@@ -199,12 +199,25 @@ func (v *view) onUnreachable(p step.Addr, silent bool) {
 	if len(v.passive) == known {
 		v.recordMiss()
 	}
+	if !v.joined && len(v.neighbours) == 0 {
+		v.learnDialled(p)
+	}
 	if silent && !slices.Contains(v.lost, p) {
 		v.lostAt = v.now
 	}
 	if v.lost = without(v.lost, p); silent {
 		v.lost = append(v.lost[max(0, len(v.lost)+1-maxLost):], p)
 		v.retryLostAt = v.now + min((v.now-v.lostAt)/16, maxRetryLostDelay)
+	}
+}
+
+// learnDialled adds the peers that the node has reached for other purposes, such as the space's beacons, to the passive view. They
+// are its only way in if no contact can be reached. Peers that have dialled the node are left out, since anyone can do that.
+func (v *view) learnDialled(except step.Addr) {
+	for _, l := range v.links {
+		if l.dialed && l.Peer != except && l.usesViews && l.Open(v.space) {
+			v.learn([]step.Addr{l.Peer}, nil)
+		}
 	}
 }
 

@@ -85,6 +85,7 @@ func TestCIFindsAPlantedBug(t *testing.T) {
 
 // TestCIMistakes: each is exit 3 with a message that says what to do.
 func TestCIMistakes(t *testing.T) {
+	slow.Skip(t)
 	dir := t.TempDir()
 	known := filepath.Join(dir, "known.yaml")
 	if err := os.WriteFile(known, []byte("- scenario: calm-days\n"), 0o644); err != nil {

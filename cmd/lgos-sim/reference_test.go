@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"github.com/lifegraph-os/lgos-sim/internal/input/reference"
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/results"
 )
 
 func TestEverythingListedIsDescribed(t *testing.T) {
+	slow.Skip(t)
 	for _, topic := range reference.Topics() {
 		for name := range strings.Lines(must(t, "list", topic.Plural, "--names")) {
 			name = strings.TrimSuffix(name, "\n")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/transcript"
 	"github.com/lifegraph-os/lgos-sim/node/journal"
 	"github.com/lifegraph-os/lgos-sim/node/op"
@@ -539,6 +540,7 @@ func TestLongFork(t *testing.T) {
 
 // TestManyChains checks catch-up in a space with more chains than one Summary can list.
 func TestManyChains(t *testing.T) {
+	slow.Skip(t)
 	store, names := op.NewStore(64<<20), map[op.ID]string{}
 	a, b := newSide("a", 1, store, names, 1), newSide("b", 2, store, names, 1)
 	key := newSigner(50)

@@ -66,7 +66,7 @@ func TestDraw(t *testing.T) {
 // maxPlanEvents limits the regression plans that ci replays, so that they fit the budget of the README's command.
 const maxPlanEvents = 2_500_000
 
-// costliestPlans take two thirds of the time of plansDir, so -short only reads them. Unlike the plans in testdata/slow-plans,
+// costliestPlans take most of the time of plansDir, so -short only reads them. Unlike the plans in testdata/slow-plans,
 // ci replays them.
 var costliestPlans = []string{
 	"batch-with-one-missing-receipt.yaml",
@@ -75,15 +75,26 @@ var costliestPlans = []string{
 	"coeditors-with-an-empty-row.yaml",
 	"content-under-an-overtaken-force.yaml",
 	"crash-between-view-and-patch.yaml",
+	"erased-before-durable.yaml",
 	"final-write-of-a-former-user.yaml",
 	"ingested-and-erased.yaml",
 	"key-share-that-no-disk-took.yaml",
+	"leaf-floods-an-old-neighbour.yaml",
 	"lost-deletion.yaml",
 	"notice-outlives-damaged-log.yaml",
+	"old-version-edited-after-a-users-removal.yaml",
 	"overtaken-force-restores-placement.yaml",
 	"prevote-behind-a-lock.yaml",
+	"receipt-through-a-relay.yaml",
+	"receipt-without-ancestors.yaml",
+	"relay-behind-a-cut.yaml",
 	"repeated-search.yaml",
 	"rewritten-operation.yaml",
+	"saved-without-a-note.yaml",
+	"seventy-who-wrote-alone.yaml",
+	"subscription-from-an-excerpt.yaml",
+	"task-after-paged-boot.yaml",
+	"task-under-planted-key.yaml",
 	"text-watchers-beside-views.yaml",
 }
 

@@ -2,7 +2,7 @@
 # Runs the stages of `make quick` (test.sh quick), `make test` (test.sh short) or `make test-all` (test.sh all), and prints the time
 # of each and the slowest tests. Each runs the same checks on every commit. A stage that fails does not stop the others,
 # unless they need it. docs/contributing/testing.md describes the stages.
-# With WIDE=1, test.sh short also runs every scenario, and the stages modules and mutants, as test.sh all always does.
+# With WIDE=1, test.sh short also runs every scenario, and the stages modules, mutants and pages, as test.sh all always does.
 # STAGES='release docs' runs only these, after setup and build. With RESUME=1, test.sh all skips what has passed on the same tree.
 set -uo pipefail
 cd "$(dirname "$0")/.."
@@ -10,8 +10,8 @@ cd "$(dirname "$0")/.."
 mode=${1:-}
 case "$mode" in
   quick) stages='format scenarios unit' ;;
-  short) stages='release docs modules scenarios digests builds mutants unit' ;;
-  all) stages='release docs modules scenarios digests builds mutants race unit' ;;
+  short) stages='release docs modules scenarios digests builds mutants pages unit' ;;
+  all) stages='release docs modules scenarios digests builds mutants race pages unit' ;;
   *) echo "usage: scripts/test.sh quick|short|all" >&2; exit 3 ;;
 esac
 for name in ${STAGES:-}; do
@@ -56,6 +56,8 @@ sample_nodes=24
 
 # The stage release runs these tests of the command, so the stage unit skips them.
 release_tests='^TestRelease(Files|Names|Replay)$'
+# The same holds for the stage pages and its tests.
+page_tests='^Test(TwoUsersOnThePage|ViewerInChromium)$'
 
 run_make() { make --no-print-directory "$@"; }
 
@@ -106,12 +108,14 @@ stage_unit() {
     packages=$(grep -vxFf <(echo none; passed_packages) <<<"$packages") || return 0
   fi
   # Some tests wait for real timers, hence one more package than cores.
-  go_test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -skip "$release_tests" $packages
+  go_test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -skip "$release_tests|$page_tests" $packages
 }
 
 # These run the compiler or the command on the whole tree, which Go's test cache cannot see.
 stage_release() { go_test -count=1 ./internal/repotest/release/... && go_test -count=1 -run Release ./cmd/lgos-sim; }
 stage_docs() { go_test -count=1 ./internal/repotest/doctest -args -command "$PWD/bin/lgos-sim"; }
+
+stage_pages() { go_test -run "$page_tests" ./internal/live/browsertest ./scenarios/view; }
 
 stage_modules() {
   go -C internal/jobs/agents run ../build -check && go -C internal/jobs/parsers run ../build -check

@@ -97,6 +97,7 @@ func TestFailingStageFailsTheRun(t *testing.T) {
 		{"all", "mutants.sh harmless", "mutants"},
 		{"all", "-race ./internal/live", "race"},
 		{"all", "-race -run", "race"},
+		{"short all", "-run ^Test(TwoUsers", "pages"},
 		{"quick", "./node/...", "unit"},
 		{"short all", "go list", "unit"},
 		{"short all", "example/second", "unit"},
@@ -150,7 +151,7 @@ func TestWide(t *testing.T) {
 		isWide    bool
 	}{{"short", "WIDE=", false}, {"short", "WIDE=1", true}, {"all", "WIDE=0", true}} {
 		out, code := tree.runStages(c.mode, c.env)
-		for _, sign := range []string{"== modules", "== mutants", "covering=0"} {
+		for _, sign := range []string{"== modules", "== mutants", "== pages", "covering=0"} {
 			if code != 0 || strings.Contains(out, sign) != c.isWide {
 				t.Errorf("%s with %s: exit %d; want %q: %t\n%s", c.mode, c.env, code, sign, c.isWide, out)
 			}

@@ -17,10 +17,10 @@ import (
 	"github.com/lifegraph-os/lgos-sim/scenarios/workload"
 )
 
-// TestPage drives the page in Chromium with testdata/page.mjs: it goes from violations of convergence, policy and compute
+// TestViewerInChromium drives the page in Chromium with testdata/page.mjs: it goes from violations of convergence, policy and compute
 // to their operations' signing, steps, searches, follows links, reads the accessibility tree, opens the applications, and
 // checks for external requests and console errors. The same browser then checks the layout of the report.
-func TestPage(t *testing.T) {
+func TestViewerInChromium(t *testing.T) {
 	if os.Getenv("BROWSER") == "off" {
 		t.Skip("BROWSER=off: the page is not opened in Chromium")
 	}

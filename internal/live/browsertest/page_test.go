@@ -11,9 +11,9 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/testkit/slow"
 )
 
-// TestPage has two users type in one paragraph at once, move tasks, import files, change roles, recover invalidated text and
+// TestTwoUsersOnThePage has two users type in one paragraph at once, move tasks, import files, change roles, recover invalidated text and
 // write markup as text.
-func TestPage(t *testing.T) {
+func TestTwoUsersOnThePage(t *testing.T) {
 	prepare(t)
 	if err := runMake("web"); err != nil { // an import needs the jobs
 		t.Fatal(err)

@@ -17,7 +17,8 @@ func TestTargets(t *testing.T) {
 	m.mustRun("make compare", "lgos-sim compare compare-clocks.yaml")
 	m.mustRun("make quick", "setup: found ONNX Runtime", "go test with Chrome --version")
 	m.mustRun("make check", "eslint <a page.ts>")
-	m.mustRun("make test", "lgos-sim run churn:", " unlisted:12 ", "lgos-sim mutants", "go test with Chrome --version")
+	m.mustRun("make test", "lgos-sim run unlisted:12 ", "go test with Chrome --version")
+	m.mustRun("make test WIDE=1", "lgos-sim run churn:", " unlisted:12 ", "lgos-sim mutants")
 	m.write("clone/results/runs/latest/report.html", "")
 	m.mustRun("make report", "open results/runs/latest/report.html")
 	if log := m.read("npm.log"); strings.Count(log, "npm pack") != 4 {

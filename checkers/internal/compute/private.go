@@ -269,7 +269,7 @@ func (v *privateTasks) onRequest(h *taskHost, r *model.Request) {
 
 func (v *privateTasks) onNote(e *sim.Event, h *taskHost, n *step.Note) {
 	o := v.History.LastNotedOp
-	if n.Kind == step.NoteApplied && o != nil {
+	if n.Kind == step.NoteApplied && o != nil || n.Kind == step.NotePayloads {
 		for _, s := range h.serving {
 			v.noteReady(e.Host, s, e.Key.At)
 		}

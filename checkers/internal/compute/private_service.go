@@ -44,6 +44,7 @@ type service struct {
 	lease, expires time.Duration
 	size, arrived  uint64        // of the input; arrived <= size
 	pulling        bool          // it has asked for a chunk
+	version        []decode.Key  // the heads of a graph job
 	missing        []decode.Key  // of a graph job: the heads of its version that the worker has not applied
 	readyAt        time.Duration // since when it has all that the job needs; truth.Forever until then
 
@@ -89,8 +90,9 @@ func (v *privateTasks) beginService(e *sim.Event, h *taskHost, k assignKey, x *a
 		}
 	}
 	for _, head := range in.Version {
-		s.missing = append(s.missing, decode.ToKey(head))
+		s.version = append(s.version, decode.ToKey(head))
 	}
+	s.missing = append(s.missing, s.version...)
 	h.serving = append(h.serving, s)
 	v.noteReady(e.Host, s, e.Key.At)
 }
@@ -101,6 +103,9 @@ func (v *privateTasks) noteReady(host sim.HostID, s *service, now time.Duration)
 		return v.History.Ops[id] != nil && v.History.HasApplied(host, v.History.Ops[id])
 	})
 	if s.arrived != s.size || len(s.missing) > 0 {
+		return
+	}
+	if len(s.version) > 0 && v.History.AwaitsPayloads(host, s.task.space, s.version) {
 		return
 	}
 	mark(&s.execution.ready, now) // each chunk of an operand postpones that

@@ -80,15 +80,41 @@ func (b *History) forgetCheckpoints(e *sim.Event) {
 // MayHaveErasedSince reports whether a host has applied a checkpoint that may erase text of a space, and that it lacked at a time.
 func (b *History) MayHaveErasedSince(h sim.HostID, s *Space, at time.Duration) bool {
 	later := b.checkpointsSince(h, s, at)
-	isLater := func(c *Checkpoint) bool { return slices.Contains(later, c) }
 	// The last one applied need not be the newest: a boot applies older ones again, and its disk may lack the newest.
-	for _, c := range later {
-		isNewest := !slices.ContainsFunc(c.Children, isLater)
-		if isNewest && slices.ContainsFunc(later, s.ErasuresUpTo(c).Erases) {
+	for _, c := range newestOf(later) {
+		if slices.ContainsFunc(later, s.ErasuresUpTo(c).Erases) {
 			return true
 		}
 	}
 	return b.hasUnresolvedCertificate(h, s.ID, at)
+}
+
+// AwaitsPayloads reports whether a host lacks a payload in the causal past of some heads, and has no checkpoint that erases it. Its
+// peer has then erased the payload first, or withholds it.
+func (b *History) AwaitsPayloads(h sim.HostID, s *Space, heads []decode.Key) bool {
+	lacks := b.LacksOf(h)
+	if len(lacks) == 0 {
+		return false
+	}
+	past := s.SetAt(heads)
+	inPast := func(id decode.Key) bool { return past != nil && slices.Contains(past.Ops, b.Ops[id]) }
+	if !lacks.Exceed(nil, inPast) {
+		return false
+	}
+	var held []*Checkpoint
+	for _, x := range b.certified[h] {
+		if o := x.certificate; x.until == truth.Forever && b.Resolve(o) && o.Space == s && o.Proves != nil {
+			held = append(held, o.Proves)
+		}
+	}
+	erasesAll := func(c *Checkpoint) bool { return !lacks.Exceed(s.ErasuresUpTo(c).Erased, inPast) }
+	return !slices.ContainsFunc(newestOf(held), erasesAll)
+}
+
+// newestOf returns those of some checkpoints that have no child among them.
+func newestOf(some []*Checkpoint) []*Checkpoint {
+	isAmong := func(c *Checkpoint) bool { return slices.Contains(some, c) }
+	return slices.DeleteFunc(slices.Clone(some), func(c *Checkpoint) bool { return slices.ContainsFunc(c.Children, isAmong) })
 }
 
 // hasUnresolvedCertificate reports whether, since a time, a host has applied a certificate that follows a Byzantine operation that no

@@ -71,6 +71,7 @@ func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn,
 	case m.Type == "assign":
 		v.onAssign(e, h, conn, v.History.SpaceByID[space], m)
 	case x == nil:
+	case x.space.ID != space: // only a Byzantine requester names another, and that is not this attempt
 	case m.Type == "cancel":
 		x.cancelled = true
 		h.endService(k)

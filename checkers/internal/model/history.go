@@ -58,6 +58,7 @@ type History struct {
 	gaps               map[sim.HostID]*diskGaps        // while a host boots, or shows an excerpt
 	bootedAt           map[sim.HostID]time.Duration    // the latest boot
 	DiskFullAt         map[sim.HostID]sim.Key          // the last one that it refused for lack of space
+	validating         map[sim.HostID][]truth.Pause    // see noteValidation; in order
 	sessions           map[sim.HostID][]Session
 	device             map[sim.HostID]decode.Key    // the key that signed its saved operations
 	deviceSince        map[sim.HostID]time.Duration // when the first of them was saved
@@ -104,8 +105,8 @@ func NewHistory(t *truth.Truth, v Vocabulary) *History {
 		leftOffDisks: map[decode.Key]container.Bitset{}, evictedAt: map[sim.HostID]time.Duration{},
 		bootedAt: map[sim.HostID]time.Duration{}, deviceSince: map[sim.HostID]time.Duration{},
 		sessions: map[sim.HostID][]Session{}, device: map[sim.HostID]decode.Key{}, ownWrites: map[sim.HostID]*OwnWrites{},
-		unreadableIn: map[sim.HostID]uint32{},
-		gaps:         map[sim.HostID]*diskGaps{}, Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
+		unreadableIn: map[sim.HostID]uint32{}, validating: map[sim.HostID][]truth.Pause{},
+		gaps: map[sim.HostID]*diskGaps{}, Lives: map[sim.HostID]uint32{}, sets: [2]map[uint64][]*OpSet{{}, {}},
 	}
 	for i, s := range t.Spaces {
 		sp := newSpace(s.ID, i)
@@ -171,6 +172,7 @@ func (b *History) Record(e *sim.Event) {
 			o := b.Ops[n.Op]
 			o.markStored()
 			b.applied[e.Host].add(n.Op, o)
+			b.noteValidation(e)
 		case step.NoteTask:
 			if r := b.RequestByID[RequestID{e.Host, uint64(n.N)}]; r != nil && n.Text == step.TaskSubmitted {
 				r.Applied = b.AppliedBy(r.Host, r.Space)

@@ -40,6 +40,7 @@ const (
 	callWindow gate = 1 << iota
 	shortBacklog
 	unreserved
+	answerGap
 	fileTurn
 	unblocked
 	provenWindow
@@ -91,7 +92,7 @@ func table() [classes][modes]gate {
 		ResumedPacks:  always(packWindow),
 		Packs:         always(backlog | packWindow),
 		Inputs:        always(inputWindow),
-		ChunkRequests: always(callWindow | fairWindow),
+		ChunkRequests: always(callWindow | answerGap | fairWindow),
 		Chunks:        always(callWindow | shortBacklog | unreserved | fileTurn | noVoice),
 		IdleRequests:  always(ampleRate),
 		SpareRequests: always(noQueue),
@@ -131,6 +132,8 @@ func (p *Path) check(g gate, now time.Duration) (isOpen bool, reason wait.Reason
 		return a.backlog(now) <= 2*queueTarget, wait.LinkBacklog
 	case unreserved:
 		return now >= a.files.reservedUntil || a.isShareDue(now), wait.OperationsFirst
+	case answerGap:
+		return a.hasLeftGap(now), wait.OperationsFirst
 	case fileTurn:
 		return p.hasTurn(now), wait.FileTurn
 	case unblocked:
@@ -140,7 +143,7 @@ func (p *Path) check(g gate, now time.Duration) (isOpen bool, reason wait.Reason
 	case slowWindow:
 		return a.fitsSlowWindow(now), wait.SharedWindow
 	case receiptWindow:
-		return a.hasFewReceiptRequests() || a.fitsSlowWindow(now), wait.SharedWindow
+		return a.hasFewReceiptRequests(now) || a.fitsProvenWindow(now), wait.SharedWindow
 	case beaconWindow:
 		return a.fitsBeaconWindow(now), wait.SharedWindow
 	case noQueue:

@@ -1,6 +1,10 @@
 package flow
 
-import "time"
+import (
+	"time"
+
+	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
+)
 
 // Files get what operations leave of a slow uplink. On the slowest they go to one peer at a time, since a whole copy can be passed on and many
 // parts cannot.
@@ -68,6 +72,20 @@ func (p *Path) NoteChunk(bytes int, now time.Duration) {
 // last chunk may have been the first to show it. The limit is a peak, which a leaf's windows may not reach.
 func (a *Access) isShareDue(now time.Duration) bool {
 	return now >= a.files.chunkAt+leastShare*transferTime(a.files.chunkBytes, min(a.limit, max(a.rate, 2*MinRate)))
+}
+
+// hasLeftGap reports whether a downlink may be given another chunk.
+//
+// A leaf sends only a few operations for each answer, and those answers queue behind the chunks that it downloads. A full downlink would
+// thus keep even a fast uplink idle. The node cannot tell which direction is the slow one, so while operations wait for its uplink it
+// takes one chunk at a time, and pauses after each. That costs little if the uplink is slow, since a request waits longer than that.
+func (a *Access) hasLeftGap(now time.Duration) bool {
+	const gap = time.Second
+	up := a.opposite
+	if up == nil || up.mode != Leaf || now >= up.files.reservedUntil {
+		return true
+	}
+	return a.awaited(timing.Retry, now) == 0 && now >= a.passedAt+gap
 }
 
 // IsFilledWithoutTurns reports whether a slow link, which is too fast for turns, is expected to stay busy until the

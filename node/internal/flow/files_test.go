@@ -74,3 +74,24 @@ func TestChunkShowsThatALinkIsFast(t *testing.T) {
 		t.Error("the next chunk still waits")
 	}
 }
+
+func TestDownloadsOfALeafLeaveGapsForItsReceipts(t *testing.T) {
+	var up, down Access
+	Pair(&up, &down)
+	up.SetMode(Leaf)
+	up.AssumeSlow(base)
+	first, second := NewPath(&down, 1), NewPath(&down, 2)
+	first.Send(Key{Kind: Block}, chunk, base)
+	if !second.Allows(ChunkRequests, base) {
+		t.Fatal("a second request waits although no operation does")
+	}
+	up.Reserve(base)
+	answeredAt := base + time.Second
+	if second.Allows(ChunkRequests, answeredAt) {
+		t.Error("two chunks are under way while operations wait")
+	}
+	first.Answer(Key{Kind: Block}, answeredAt)
+	if first.Allows(ChunkRequests, answeredAt) || !first.Allows(ChunkRequests, answeredAt+time.Second) {
+		t.Error("want a pause of one second after a chunk")
+	}
+}

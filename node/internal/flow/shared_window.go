@@ -58,13 +58,22 @@ func (a *Access) fitsSlowWindow(now time.Duration) bool {
 	return a.awaited(timing.LongestSilence, now) < SlowWindow
 }
 
+// fitsProvenWindow is fitsSlowWindow for a leaf, whose window grows once its link has shown a rate. With a fixed one, a backlog would
+// reach a distant peer as slowly as over the slowest link.
+func (a *Access) fitsProvenWindow(now time.Duration) bool {
+	return a.awaited(timing.LongestSilence, now) < a.window.proven()
+}
+
 // hasFewReceiptRequests reports whether so few requests for receipts are under way that a leaf may send another, whatever its window holds.
 //
 // One large operation fills SlowWindow. If that is a pack, the next one follows its answer at once, so a peer's pull would keep the
 // writes out until it has copied them all. If it is a request, the uplink would be idle while the receipt waits in the downlink's
 // queue. That can hold a frame from each of two peers, so it takes three requests to keep the uplink busy.
-func (a *Access) hasFewReceiptRequests() bool {
+//
+// Others' writes can make that queue much longer. So a further request may go once the link is expected to have carried all earlier ones.
+func (a *Access) hasFewReceiptRequests(now time.Duration) bool {
 	const enough, mostBytes = 3, 4 * SlowWindow
+	isIdle := a.hasLimit(now) && a.backlog(now) == 0
 	requests, bytes := 0, 0
 	for _, p := range a.busy {
 		for i := range p.pending {
@@ -74,7 +83,7 @@ func (a *Access) hasFewReceiptRequests() bool {
 			}
 			requests++
 			bytes += r.bytes
-			if requests >= enough || bytes >= mostBytes {
+			if requests >= enough && !isIdle || bytes >= mostBytes {
 				return false
 			}
 		}

@@ -1,5 +1,5 @@
-# Photos and a backlog fill a phone's downlink of 64 kbit/s. The answers to its own writes queue there, so it stores them slowly although
-# its uplink has 1 Mbit/s, and turns away every pull meanwhile (delivery/timely-delivery).
+# Photos and a backlog fill a phone's downlink of 64 kbit/s, and the answers to its own writes queue there. It must not leave its uplink of
+# 1 Mbit/s idle meanwhile, since it turns away every pull until its writes are stored (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 1750541317944115
 nodes: 3

@@ -1,5 +1,5 @@
-# A host with a backlog becomes a leaf. The peer that stores its writes may hold only four that lack their ancestors, and the leaf turns
-# away every pull while receipts trickle in (delivery/timely-delivery).
+# A host with a fast link and a backlog becomes a leaf, and turns away every pull while it stores its writes. With a fixed window, they
+# took a minute to reach a distant peer (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 63289761619986
 nodes: 3

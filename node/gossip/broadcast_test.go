@@ -150,7 +150,7 @@ func (c *caster) do(line string) string {
 	default:
 		c.Control(l, map[string]wire.Frame{
 			"ihave": &told, "iwant": (*wire.IWant)(&told), "idontwant": &wire.IDontWant{Space: space, ID: id},
-			"ping": &wire.Sounding{Space: space}, "echo": &wire.Sounding{Space: space, Stage: wire.Echo}, "radius": &wire.Sounding{Space: space, Stage: wire.Radius, Micros: 10_000},
+			"ping": &wire.Sounding{Space: space}, "echo": &wire.Sounding{Space: space, Stage: wire.Echo}, "radius": &wire.Sounding{Space: space, Stage: wire.Radius, Value: 10_000},
 			"graft": &wire.Graft{Space: space}, "prune": &wire.Prune{Space: space, ID: id}, "survey": &wire.Survey{Space: space, ID: id},
 		}[words[0]])
 	}
@@ -190,7 +190,7 @@ func (c *caster) read(b []byte) string {
 			text += fmt.Sprint("with ", len(x.Peers), " peers")
 		}
 	case *wire.Sounding:
-		text = [...]string{"ping", "echo", fmt.Sprint("radius ", x.Micros)}[x.Stage]
+		text = [...]string{"ping", "echo", fmt.Sprint("radius ", x.Value)}[x.Stage]
 	case *wire.Survey:
 		text += " " + c.called(x.ID)
 	}

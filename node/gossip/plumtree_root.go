@@ -55,13 +55,13 @@ func (s *Plumtree) onSounding(t *Topic, p *Peer, f *wire.Sounding) {
 	switch i := slices.IndexFunc(x.rtts, func(d neighbourRTT) bool { return d.peer == p }); {
 	case i < 0:
 	case f.Stage == wire.Radius:
-		x.rtts[i].radius = time.Duration(f.Micros) * time.Microsecond
+		x.rtts[i].radius = time.Duration(f.Value) * time.Microsecond
 	case f.Stage == wire.Echo && x.rtts[i].rtt == t.Timeout():
 		x.rtts[i].rtt = t.Now() - x.at
 		if x.echoes++; x.echoes == nearestLinks {
 			radius := x.mean(t, func(d neighbourRTT) time.Duration { return d.rtt })
 			for _, q := range t.Peers {
-				t.Send(q, &wire.Sounding{Space: t.Space, Stage: wire.Radius, Micros: uint32(radius.Microseconds())})
+				t.Send(q, &wire.Sounding{Space: t.Space, Stage: wire.Radius, Value: uint32(radius.Microseconds())})
 			}
 		}
 	}

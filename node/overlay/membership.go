@@ -110,6 +110,8 @@ func (o *Overlay) Take(l *Link, f wire.Frame, out *step.Effects) bool {
 		if v := o.sharedView(l, f.Space); v != nil {
 			v.onDisconnect(l, f, out)
 		}
+	case *wire.Sounding:
+		return o.takeNumberedProbe(l, f, out)
 	case *wire.ForwardJoin:
 		if v := o.viewForWalk(l, f.Space); v != nil {
 			v.onForwardJoin(l, f, out)

@@ -21,6 +21,8 @@ type paths struct {
 	probe    *flow.Request // the last one
 	grant    *flow.Request // the probe that granted a slot, until the peer has reacted to it
 
+	numbered numberedProbes
+
 	hasRefused bool // the node has refused the peer a slot in the space of its grants, and has not asked for one since
 	hasLeft    bool // the node has given up its slot in that space, and has not asked for one since
 
@@ -87,8 +89,8 @@ func (l *Link) AnswersProbes() bool { return l.usesViews && len(l.Shared) > 0 }
 // grantsIn reports whether both ends of the link probe with grants in a space.
 func (l *Link) grantsIn(space op.SpaceID) bool { return len(l.Shared) > 0 && space == l.Shared[0] }
 
-// sendProbe asks a neighbour to confirm that it is one. Any other peer is granted a slot that it has not asked for, which every
-// release declines at once.
+// sendProbe asks a neighbour to confirm that it is one. Any other peer gets a numbered probe or, if it may not know those, is granted a
+// slot that it has not asked for, which every release declines at once.
 //
 // Only one grant is under way. A peer whose request crosses it believes that it is a neighbour until the refusal arrives, and would take
 // each further grant for the answer to a probe of its own.
@@ -97,17 +99,30 @@ func (o *Overlay) sendProbe(l *Link, out *step.Effects) {
 		o.sendNeighbour(l, &wire.Neighbour{Space: l.active[0]}, out)
 		return
 	}
+	if n := &l.paths.numbered; n.areKnown {
+		if n.echoed == n.last { // further ones would only add to a queue
+			o.sendNumberedProbe(l, out)
+		}
+		return
+	}
 	if l.paths.grant != nil {
 		return
 	}
 	o.registerProbe(l, grantKey(l.Shared[0]))
 	l.paths.grant = l.paths.probe
 	o.Send(l, step.Reliable, &wire.Welcome{Space: l.Shared[0]}, out)
+	o.offerNumberedProbes(l, out)
 }
 
-// sendNeighbour sends any neighbour request. Each counts as a probe, since an answer does not say to which it belongs.
+// sendNeighbour sends any neighbour request, and measures the link with it. Without numbered probes each counts as a probe itself,
+// since an answer does not say to which it belongs.
 func (o *Overlay) sendNeighbour(l *Link, f *wire.Neighbour, out *step.Effects) {
 	l.paths.hasRefused, l.paths.hasLeft = false, false
+	if l.paths.numbered.areKnown {
+		o.Send(l, step.Reliable, f, out)
+		o.sendNumberedProbe(l, out)
+		return
+	}
 	o.registerProbe(l, requestKey(f.Space))
 	o.Send(l, step.Reliable, f, out)
 }

@@ -70,18 +70,20 @@ type Survey struct {
 	ID    ShortID // chosen at random by the initiator
 }
 
-// Sounding measures round-trip times before a Survey.
+// Sounding measures round-trip times: before a Survey, or as a numbered probe of one link.
 type Sounding struct {
-	Space  [32]byte
-	Stage  uint8
-	Micros uint32 // set in stage Radius
+	Space [32]byte
+	Stage uint8
+	Value uint32 // microseconds in the stage Radius, and a probe's number in the stages after it
 }
 
 // Stages of a Sounding.
 const (
-	Ping   = iota // flooded
-	Echo          // the immediate response to a Ping
-	Radius        // reports the mean round-trip time of the sender's fastest links
+	Ping      = iota // flooded
+	Echo             // the immediate response to a Ping
+	Radius           // reports the mean round-trip time of the sender's fastest links
+	Probe            // of one link; releases up to v0.7 ignore it
+	ProbeEcho        // the immediate response to a Probe
 )
 
 func (*Sounding) class() uint8  { return ClassSounding }
@@ -112,7 +114,7 @@ func (f *IHave) fields(c *coder) {
 func (f *Sounding) fields(c *coder) {
 	c.fixed(f.Space[:])
 	varUint(c, &f.Stage)
-	varUint(c, &f.Micros)
+	varUint(c, &f.Value)
 }
 
 func (f *Prune) fields(c *coder) {

@@ -140,7 +140,7 @@ func constantNames(field string) []string {
 	case "Progress.State":
 		return []string{wire.NeedCells: "need cells", wire.More: "more", wire.Done: "done", wire.Refused: "refused"}
 	case "Sounding.Stage":
-		return []string{wire.Ping: "ping", wire.Echo: "echo", wire.Radius: "radius"}
+		return []string{wire.Ping: "ping", wire.Echo: "echo", wire.Radius: "radius", wire.Probe: "probe", wire.ProbeEcho: "probe echo"}
 	case "Ask.Topic":
 		return []string{wire.TopicOps: "operations", wire.TopicElement: "element", wire.TopicHeads: "heads"}
 	}

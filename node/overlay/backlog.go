@@ -35,8 +35,9 @@ func (o *Overlay) NoteStored() {
 }
 
 // IsStoring reports whether the node is a leaf whose backlog of writes is being stored, so that others must get them from those peers.
+// That ends if the peers have got every request and still give no receipt, since they may need to pull the writes' ancestors.
 func (o *Overlay) IsStoring() bool {
-	return o.isLeaf && o.isRecent(o.storedAt) && o.Pace().OneRequester
+	return o.isLeaf && o.isRecent(o.storedAt) && o.Pace().OneRequester && !o.access.up.WritesWaitElsewhere()
 }
 
 // isDraining reports whether the node has been busy with a backlog for a while, and its own writes are still not stored. A fast link

@@ -75,20 +75,35 @@ func (a *Access) hasFewReceiptRequests(now time.Duration) bool {
 	const enough, mostBytes = 3, 4 * SlowWindow
 	isIdle := a.hasLimit(now) && a.backlog(now) == 0
 	requests, bytes := 0, 0
-	for _, p := range a.busy {
-		for i := range p.pending {
-			r := &p.pending[i]
-			if r.key.Kind != Receipt && r.key.Kind != Repeat {
-				continue
-			}
-			requests++
-			bytes += r.bytes
-			if requests >= enough && !isIdle || bytes >= mostBytes {
-				return false
-			}
+	for r := range a.receiptRequests {
+		requests++
+		bytes += r.bytes
+		if requests >= enough && !isIdle || bytes >= mostBytes {
+			return false
 		}
 	}
 	return true
+}
+
+// receiptRequests yields the requests for receipts that are under way.
+func (a *Access) receiptRequests(yield func(*Request) bool) {
+	for _, p := range a.busy {
+		for i := range p.pending {
+			r := &p.pending[i]
+			isForReceipt := r.key.Kind == Receipt || r.key.Kind == Repeat
+			if isForReceipt && !yield(r) {
+				return
+			}
+		}
+	}
+}
+
+// WritesWaitElsewhere reports whether own writes are not stored yet, although the link has carried all requests for their receipts.
+func (a *Access) WritesWaitElsewhere() bool {
+	for range a.receiptRequests {
+		return false
+	}
+	return a.unstored > 0
 }
 
 // fitsBeaconWindow is fitsSlowWindow for a leaf's writes to beacons, which are due within one round. So it grows to what the link has

@@ -289,7 +289,7 @@ func (a *audit) setDeadline(t *text, derived []*model.Operation, list listing) {
 		listedAt = max(listedAt, a.raiseDeadline(t, token, t.deletions[i], list))
 	}
 	for _, o := range derived {
-		t.due = max(t.due, a.erasedAt(list(o, max(listedAt, o.At), !o.Private())))
+		t.due = max(t.due, a.erasedAt(list(o, max(listedAt, a.arrivedAt(o)), !o.Private())))
 	}
 }
 

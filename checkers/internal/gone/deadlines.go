@@ -64,6 +64,14 @@ func (a *audit) operationWith(token *prose.Token) *model.Operation {
 	return cmp.Or(token.Sequel, a.history.Ops[token.Op])
 }
 
+// arrivedAt returns the time by which the beacons must have had an honest host's operation. No other node can ask to erase it sooner.
+func (a *audit) arrivedAt(o *model.Operation) time.Duration {
+	if r := a.history.RequestOf(o); r != nil && r.DurableAt != 0 {
+		return r.DurableAt
+	}
+	return a.afterCalm(o.Host, o.At, a.history.Truth.Spread())
+}
+
 // listedAtBest is listedAt as if a node that may ask for the erasure had been connected throughout.
 func (a *audit) listedAtBest(_ *model.Operation, deletedAt time.Duration, _ bool) time.Duration {
 	return a.afterCalm(0, deletedAt, a.history.Truth.Spread()+listingTime)

@@ -196,11 +196,11 @@ func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 	}
 	v.checkNotIdle(e.Host, e.Key.At)
 	v.notePiece(e, h, s, m)
-	v.timeFrame(e, h, peer, m)
+	v.timeFrame(e, h, peer, space, m)
 	v.countFrame(e, conn, peer, m)
 	if e.Kind == sim.OnSend {
 		v.requesterSent(e, h, m)
-		v.workerSent(e, h, peer, m)
+		v.workerSent(e, h, peer, space, m)
 	} else {
 		v.requesterReceived(e, h, peer, m)
 		v.workerReceived(e, h, conn, space, m)

@@ -25,8 +25,9 @@ type worker struct {
 	poisoned [][]byte      // fetched files that did not match their hashes
 }
 
-// assignKey identifies an attempt at its worker.
+// assignKey identifies an attempt at its worker. A Byzantine requester may use one id in several spaces.
 type assignKey struct {
+	space     decode.Key
 	requester sim.HostID
 	id        uint64
 }
@@ -59,7 +60,7 @@ type suspectStart struct {
 }
 
 func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn, space decode.Key, m *decode.TaskMessage) {
-	k := assignKey{v.History.Conns.Peer(e.Host, conn), m.ID}
+	k := assignKey{space, v.History.Conns.Peer(e.Host, conn), m.ID}
 	x := h.assigned[k]
 	if s := h.serviceOf(k); s != nil {
 		s.heardOn = conn
@@ -71,7 +72,6 @@ func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn,
 	case m.Type == "assign":
 		v.onAssign(e, h, conn, v.History.SpaceByID[space], m)
 	case x == nil:
-	case x.space.ID != space: // only a Byzantine requester names another, and that is not this attempt
 	case m.Type == "cancel":
 		x.cancelled = true
 		h.endService(k)
@@ -82,7 +82,7 @@ func (v *privateTasks) workerReceived(e *sim.Event, h *taskHost, conn step.Conn,
 }
 
 func (v *privateTasks) onAssign(e *sim.Event, h *taskHost, conn step.Conn, s *model.Space, m *decode.TaskMessage) {
-	k := assignKey{v.History.Conns.Peer(e.Host, conn), m.ID}
+	k := assignKey{s.ID, v.History.Conns.Peer(e.Host, conn), m.ID}
 	x := &assigned{conn: conn, space: s, user: decode.ToKey(m.User), job: jobOf(&m.Job), size: m.Job.Size, priority: m.Priority, at: e.Key.At}
 	if truth.SchemaIn(v.History.Truth.Host(e.Host), e.Life) < model.AnalysisSchema {
 		x.priority = min(x.priority, criticalBoost-1)
@@ -123,8 +123,8 @@ func (w *worker) dropQueued(conn step.Conn) {
 	w.queue = slices.DeleteFunc(w.queue, func(x *assigned) bool { return x.conn == conn })
 }
 
-func (v *privateTasks) workerSent(e *sim.Event, h *taskHost, peer sim.HostID, m *decode.TaskMessage) {
-	k := assignKey{peer, m.ID}
+func (v *privateTasks) workerSent(e *sim.Event, h *taskHost, peer sim.HostID, space decode.Key, m *decode.TaskMessage) {
+	k := assignKey{space, peer, m.ID}
 	x, s := h.assigned[k], h.serviceOf(k)
 	if s != nil && m.Type == "want-input" {
 		v.onInput(e, h, s, m)
@@ -154,7 +154,7 @@ func (v *privateTasks) onStarted(e *sim.Event, h *taskHost, n *step.Note) {
 	j := &job{own: requester == 0, space: n.Op, share: 100}
 	if j.own {
 		j.attempt = h.attempts[uint64(n.N)]
-	} else if j.assigned = h.assigned[assignKey{requester, uint64(n.N)}]; j.assigned != nil {
+	} else if j.assigned = h.assigned[assignKey{n.Op, requester, uint64(n.N)}]; j.assigned != nil {
 		j.attempt = j.assigned.attempt
 	}
 	if !model.IsGraphKind(v.kernelInfo(name).Kind) {
@@ -171,7 +171,7 @@ func (v *privateTasks) onStarted(e *sim.Event, h *taskHost, n *step.Note) {
 	v.checkTaskConsent(e, h, n.Op, requester)
 	j.share = v.checkLimits(e, h, n.Op, v.kernelInfo(name).Kind)
 	x := j.assigned
-	if x == nil || x.space.ID != n.Op {
+	if x == nil {
 		v.p.requesterRight.Check()
 		v.p.requesterRight.Fail(report.On(e, e.Host, requester), "host %d started a job for host %d, which had not asked for it", e.Host, requester)
 		return

@@ -143,10 +143,10 @@ func (v *privateTasks) timePublicResult(e *sim.Event, result *model.Operation) {
 }
 
 // timeFrame handles the frames of private tasks.
-func (v *privateTasks) timeFrame(e *sim.Event, h *taskHost, peer sim.HostID, m *decode.TaskMessage) {
+func (v *privateTasks) timeFrame(e *sim.Event, h *taskHost, peer sim.HostID, space decode.Key, m *decode.TaskMessage) {
 	sends, now := e.Kind == sim.OnSend, e.Key.At
 	if sends && m.Type == "result" {
-		x := h.assigned[assignKey{peer, m.ID}]
+		x := h.assigned[assignKey{space, peer, m.ID}]
 		if x != nil && x.attempt != nil {
 			mark(&x.attempt.execution.answered, now)
 		}

@@ -1,7 +1,6 @@
 package gone
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -59,9 +58,9 @@ func (a *audit) connectedAt(b boot) time.Duration {
 // listing is listedAt or listedAtBest.
 type listing func(o *model.Operation, deletedAt time.Duration, authorReads bool) time.Duration
 
-// operationWith returns the operation that has a token's text, or nil. The title of a private room is in its request's second one.
+// operationWith returns the operation that has a token's text, or nil.
 func (a *audit) operationWith(token *prose.Token) *model.Operation {
-	return cmp.Or(token.Sequel, a.history.Ops[token.Op])
+	return a.history.Ops[token.TextOp()]
 }
 
 // arrivedAt returns the time by which the beacons must have had an honest host's operation. No other node can ask to erase it sooner.

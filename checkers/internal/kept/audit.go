@@ -109,7 +109,7 @@ func (a *audit) isSaved(w *prose.Write) bool {
 	if a.isFinal(w) {
 		return true
 	}
-	return w.DurableAt > 0 && len(a.replicas) > 0 && holds(a.end.View, a.replicas[0], w.Op) && !a.isListedAsLost(w)
+	return w.DurableAt > 0 && len(a.replicas) > 0 && holds(a.end.View, a.replicas[0], w.TextOp()) && !a.isListedAsLost(w)
 }
 
 // isListedAsLost reports whether a replica would list a write in its author's view_invalidated. Only those that can read an encrypted
@@ -233,7 +233,7 @@ func (a *audit) whyUndecided(t *prose.Token, r reader, queries []prose.Query) st
 	switch {
 	case a.isCutOff(r, queries):
 		return skipCutOff
-	case a.history.Truth.Due(t.DurableAt, 0) > a.end.At && !holds(a.end.View, r.host, t.Op):
+	case a.history.Truth.Due(t.DurableAt, 0) > a.end.At && !holds(a.end.View, r.host, t.TextOp()):
 		return skipNotDue
 	}
 	return ""
@@ -255,7 +255,7 @@ func (a *audit) excuse(t *prose.Token, fate *prose.Fate, r reader, isListedAsLos
 		return nil
 	case a.mayHaveOutlastedTrash(t, fate):
 		return excuses.retention
-	case !holds(a.end.View, r.host, t.Op) && a.mayHaveLostCopies(t):
+	case !holds(a.end.View, r.host, t.TextOp()) && a.mayHaveLostCopies(t):
 		return excuses.disksLost
 	case a.isAtByzantineMercy(t):
 		return excuses.byzantine
@@ -273,7 +273,7 @@ func (a *audit) isInTrash(fate *prose.Fate, h sim.HostID) bool {
 // mayHaveLostCopies reports whether a token's own host no longer offers it, in a run in which hosts lost what they held.
 func (a *audit) mayHaveLostCopies(t *prose.Token) bool {
 	ground := a.history.Truth
-	if ground.InCore(t.Host) && holds(a.end.View, t.Host, t.Op) {
+	if ground.InCore(t.Host) && holds(a.end.View, t.Host, t.TextOp()) {
 		return false
 	}
 	for i := range ground.Hosts {

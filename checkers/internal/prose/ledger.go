@@ -32,6 +32,14 @@ type Write struct {
 	creates *Kind // that of its first element; nil if it has no prose
 }
 
+// TextOp returns the id of the operation that has a write's text. The title of a private room is in its request's second one.
+func (w *Write) TextOp() decode.Key {
+	if w.Sequel != nil {
+		return w.Sequel.ID
+	}
+	return w.Op
+}
+
 // Token is one text that a user wrote. Workloads make each unique, and one that is not is told apart by its element.
 type Token struct {
 	*Write

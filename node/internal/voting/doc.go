@@ -17,7 +17,7 @@
 //
 // New work gets a checkpoint after 5 s. A change of rights or a write that asks for final gets one at once, but at most two
 // begin in a second. An idle space gets one only to erase text. A silent proposer costs a round: 2 s, or more with slow
-// disks.
+// disks. Rounds grow longer, and quickly so if votes arrive too late for them.
 //
 // A checkpoint's time is the median of the voters' clocks. After an idle hour, a restart of a sole voter can delay an
 // erasure by 70 minutes.

@@ -22,6 +22,30 @@ func roundTimeout(round uint64, diskLatency time.Duration) time.Duration {
 	return max(timing.VoteRound, commitsPerRound*diskLatency) + growth
 }
 
+// lateRounds counts the rounds of one height that this voter left too early, since a peer's prevote for them arrived afterwards.
+//
+// The steady growth of roundTimeout takes many minutes to allow for a link of seconds that loses packets. A faster one would also
+// apply to rounds that fail for other reasons, and then delay the first round after a fault.
+type lateRounds struct {
+	count int
+	next  uint64 // the first round that may still count
+}
+
+// note takes a peer's votes while this voter is in some round.
+func (l *lateRounds) note(votes *Votes, round uint64) {
+	if votes.Prevote != nil && l.next <= votes.Round && votes.Round < round {
+		l.count++
+		l.next = round
+	}
+}
+
+// stretch doubles a timeout for each late round but the first, which a single pause explains.
+func (l *lateRounds) stretch(timeout time.Duration) time.Duration {
+	const mostDoublings, longest = 5, time.Minute
+	doublings := min(max(l.count-1, 0), mostDoublings)
+	return max(timeout, min(timeout<<doublings, longest))
+}
+
 // diskTimer measures the commits of votes, of which one is in flight at a time.
 type diskTimer struct {
 	isRunning      bool

@@ -94,6 +94,7 @@ type height struct {
 
 	timedRound uint64
 	timeoutAt  time.Duration // of that round; 0 until a quorum has reached it
+	late       lateRounds
 	decided    *op.Certified
 	signAt     time.Duration
 
@@ -163,6 +164,7 @@ func (v *Voter) count(peer step.Addr) {
 	}
 	h, voter := v.current(peer), indexOf(v.tip.Voters, peer)
 	if h != nil && h.Voting && voter >= 0 {
+		v.late.note(&h.Votes, v.ballot.own.Round)
 		v.ballot.receive(voter, h.Votes)
 	}
 }
@@ -312,7 +314,7 @@ func (v *Voter) timeRound() {
 		v.timeoutAt = 0
 	}
 	if v.timeoutAt == 0 && b.hasQuorum() {
-		v.timeoutAt = v.now.Mono + roundTimeout(b.own.Round, v.disk.latency())
+		v.timeoutAt = v.now.Mono + v.late.stretch(roundTimeout(b.own.Round, v.disk.latency()))
 		v.reached(v.timeoutAt)
 	}
 }

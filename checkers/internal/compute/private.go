@@ -199,7 +199,7 @@ func (v *privateTasks) onFrame(e *sim.Event, conn step.Conn, frame []byte) {
 	v.timeFrame(e, h, peer, space, m)
 	v.countFrame(e, conn, peer, m)
 	if e.Kind == sim.OnSend {
-		v.requesterSent(e, h, m)
+		v.requesterSent(e, h, conn, m)
 		v.workerSent(e, h, peer, space, m)
 	} else {
 		v.requesterReceived(e, h, peer, m)

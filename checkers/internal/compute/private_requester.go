@@ -100,6 +100,7 @@ type attempt struct {
 	declined        string      // the reason
 	hadBrokenDevice bool        // its device failed on a valid input, and the requester learned that in time
 	lacks           model.Lacks // of its worker, when the requester learned that it had declined
+	sentOn          step.Conn   // the requester's connection that last carried the assignment
 	cancelled       bool
 	replaced        bool // a worker was drawn while it gave no sign of life; a later sign does not revive it
 	started         int  // steps
@@ -313,8 +314,11 @@ func (v *privateTasks) onAttempt(e *sim.Event, h *taskHost, t *task, n *step.Not
 }
 
 // requesterSent records the frames that a requester sends.
-func (v *privateTasks) requesterSent(e *sim.Event, h *taskHost, m *decode.TaskMessage) {
+func (v *privateTasks) requesterSent(e *sim.Event, h *taskHost, conn step.Conn, m *decode.TaskMessage) {
 	a := h.attempts[m.ID]
+	if a != nil && m.Type == "assign" {
+		a.sentOn = conn
+	}
 	switch {
 	case a == nil:
 	case m.Type == "cancel":

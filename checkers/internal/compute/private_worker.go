@@ -245,7 +245,9 @@ func (v *privateTasks) checkNotCancelled(e *sim.Event, x *assigned, requester si
 	case now <= t.endedAt+v.crossing(requester, e.Host):
 		p.Check()
 	default:
-		mayBeUnderWay := x.attempt.cancelled || v.History.Conns.Open(e.Host, x.conn) == nil || v.History.Truth.Disturbed(x.attempt.at, now)
+		// A connection that the requester has closed still delivers the assignment, and can carry no cancellation.
+		isClosed := v.History.Conns.Open(e.Host, x.conn) == nil || v.History.Conns.Open(requester, x.attempt.sentOn) == nil
+		mayBeUnderWay := x.attempt.cancelled || isClosed || v.History.Truth.Disturbed(x.attempt.at, now)
 		p.FailUnless(v.excuse.cancellation.If(mayBeUnderWay), t.violation(now, e.Host).Event(e.ID()),
 			"host %d did not tell host %d that task %s had ended at %v, and it started a job for it",
 			t.host, e.Host, t, t.endedAt)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/lifegraph-os/lgos-sim/node/internal/flow"
 	"github.com/lifegraph-os/lgos-sim/node/internal/timing"
 	"github.com/lifegraph-os/lgos-sim/node/op"
 	"github.com/lifegraph-os/lgos-sim/node/overlay"
@@ -100,9 +101,10 @@ func TestLeafContinuesAPullWhileItDelivers(t *testing.T) {
 func TestLeafTurnsPullsAwayOnlyWhileASlowLinkStoresItsWrites(t *testing.T) {
 	for _, c := range []struct {
 		unstored int // bytes; more than a window make the link count as slow
+		requests int // for receipts, that are under way
 		after    time.Duration
 		want     int
-	}{{1 << 20, 0, 0}, {1 << 20, timing.LeafLinger, 5}, {1 << 10, 0, 5}} {
+	}{{1 << 20, 1, 0, 0}, {1 << 20, 0, 0, 5}, {1 << 20, 1, timing.LeafLinger, 5}, {1 << 10, 1, 0, 5}} {
 		s := newStar(1, 0)
 		s.hub.useViews(overlay.AlwaysLeaf)
 		heads := wire.IDsOf(s.hub.log.Heads()...)
@@ -110,13 +112,16 @@ func TestLeafTurnsPullsAwayOnlyWhileASlowLinkStoresItsWrites(t *testing.T) {
 		s.hub.overlay.At(time.Second)
 		s.hub.overlay.Uplink().AddUnstored(c.unstored)
 		s.hub.overlay.NoteStored()
+		for range c.requests {
+			s.hub.overlay.Link(1).Upload().Send(flow.Key{Kind: flow.Receipt}, 300, time.Second)
+		}
 		s.hub.now = time.Second + c.after
 		s.hub.overlay.At(s.hub.now)
 		session := wire.Session{Space: s.hub.log.ID, Number: 1}
 		s.hub.hear(1, wire.Append(nil, wire.V3, &wire.Pull{Session: session, Upto: uncounted, Count: 1, Heads: heads}))
 		s.hub.flush(s.rays[0].hear)
 		if got := s.rays[0].log.Count() - 1; got != c.want {
-			t.Errorf("%v after a receipt, with %d bytes waiting, a pull brings %d operations, want %d", c.after, c.unstored, got, c.want)
+			t.Errorf("%+v: a pull brings %d operations", c, got)
 		}
 	}
 }

@@ -10,8 +10,8 @@ import (
 )
 
 // A neighbour without room gives no receipt, and stays a neighbour. So an author whose requests go unanswered also asks the
-// peers of its passive view, a few at a time. A leaf never becomes a neighbour, so an author that lacks neighbours asks the
-// leaves that are connected to it.
+// peers of its passive view, a few at a time. A leaf never becomes a neighbour, so an author that lacks neighbours, or bridges
+// if it is a leaf itself, asks the leaves that are connected to it.
 
 const (
 	neighbourAttempts = 5 // at an operation, before other peers are asked too
@@ -71,10 +71,14 @@ func (r *Replica) askPassivePeers(p *pendingWrite, now time.Duration, out *step.
 // searchCandidates returns the peers besides the neighbours that may be asked about a write now.
 func (r *Replica) searchCandidates(p *pendingWrite) (peers []step.Addr) {
 	neighbours, isInMesh := r.overlay.Neighbours(p.space), !r.overlay.IsLeaf()
-	if isInMesh && len(neighbours) < r.cfg.Receipts {
+	usual := neighbours
+	if !isInMesh {
+		usual = slices.DeleteFunc(slices.Clone(r.overlay.Links()), func(l *overlay.Link) bool { return !l.Serves(p.space) })
+	}
+	if len(usual) < r.cfg.Receipts {
 		for _, l := range r.overlay.Links() {
-			isNeighbour := slices.ContainsFunc(neighbours, func(k *overlay.Link) bool { return k.Peer == l.Peer })
-			if l.UsesViews() && l.Open(p.space) && !l.Serves(p.space) && !isNeighbour {
+			isUsual := slices.ContainsFunc(usual, func(k *overlay.Link) bool { return k.Peer == l.Peer })
+			if l.UsesViews() && l.Open(p.space) && !l.Serves(p.space) && !isUsual {
 				peers = append(peers, l.Peer)
 			}
 		}

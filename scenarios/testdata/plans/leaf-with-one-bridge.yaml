@@ -1,5 +1,5 @@
-# All hosts are leaves by choice, on fast links. An author gets one receipt at once, and asks for the second only many seconds later
-# (durability/durable-latency).
+# All hosts are leaves by choice, on fast links. An author knows only one peer, so it must ask the leaves that connect to it for its
+# second receipt (durability/durable-latency).
 lgos-sim-plan: 1
 seed: 3433564429705180
 nodes: 4

@@ -143,7 +143,7 @@ func (p *Path) check(g gate, now time.Duration) (isOpen bool, reason wait.Reason
 	case slowWindow:
 		return a.fitsSlowWindow(now), wait.SharedWindow
 	case receiptWindow:
-		return a.hasFewReceiptRequests(now) || a.fitsProvenWindow(now), wait.SharedWindow
+		return a.hasFewReceiptRequests() || a.fitsProvenWindow(now), wait.SharedWindow
 	case beaconWindow:
 		return a.fitsBeaconWindow(now), wait.SharedWindow
 	case noQueue:

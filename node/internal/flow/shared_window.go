@@ -69,16 +69,14 @@ func (a *Access) fitsProvenWindow(now time.Duration) bool {
 // One large operation fills SlowWindow. If that is a pack, the next one follows its answer at once, so a peer's pull would keep the
 // writes out until it has copied them all. If it is a request, the uplink would be idle while the receipt waits in the downlink's
 // queue. That can hold a frame from each of two peers, so it takes three requests to keep the uplink busy.
-//
-// Others' writes can make that queue much longer. So a further request may go once the link is expected to have carried all earlier ones.
-func (a *Access) hasFewReceiptRequests(now time.Duration) bool {
+// More would be wasted on a peer that drops them for lack of an ancestor.
+func (a *Access) hasFewReceiptRequests() bool {
 	const enough, mostBytes = 3, 4 * SlowWindow
-	isIdle := a.hasLimit(now) && a.backlog(now) == 0
 	requests, bytes := 0, 0
 	for r := range a.receiptRequests {
 		requests++
 		bytes += r.bytes
-		if requests >= enough && !isIdle || bytes >= mostBytes {
+		if requests >= enough || bytes >= mostBytes {
 			return false
 		}
 	}

@@ -1,9 +1,6 @@
 package flow
 
-import (
-	"testing"
-	"time"
-)
+import "testing"
 
 // TestFewReceiptRequests checks how many requests for receipts may join a pack that fills the window of a slow link.
 func TestFewReceiptRequests(t *testing.T) {
@@ -12,31 +9,15 @@ func TestFewReceiptRequests(t *testing.T) {
 		paths := []*Path{NewPath(&a, 1), NewPath(&a, 2)}
 		paths[0].Send(Key{Kind: Pack}, 4*SlowWindow, 0)
 		sent := 0
-		for ; sent < 10 && a.hasFewReceiptRequests(0); sent++ {
+		for ; sent < 10 && a.hasFewReceiptRequests(); sent++ {
 			paths[sent%2].Send(Key{Kind: Receipt, ID: uint64(sent)}, c.bytes, 0)
 		}
 		if sent != c.want {
 			t.Errorf("%d requests of %d bytes, want %d", sent, c.bytes, c.want)
 		}
 		paths[0].Answer(Key{Kind: Receipt}, base)
-		if !a.hasFewReceiptRequests(base) {
+		if !a.hasFewReceiptRequests() {
 			t.Errorf("no room for a request of %d bytes after a receipt", c.bytes)
 		}
-	}
-}
-
-func TestLeafSendsWhileItsReceiptsAreQueued(t *testing.T) {
-	var a Access
-	a.SetMode(Leaf)
-	a.AssumeSlow(base)
-	p := NewPath(&a, 1)
-	for id := range uint64(3) {
-		p.Send(Key{Kind: Receipt, ID: id}, 7000, base)
-	}
-	if a.Allows(BacklogWrites, base+2*time.Second) {
-		t.Error("a fourth request may go while the slowest link would still carry the first three")
-	}
-	if !a.Allows(BacklogWrites, base+3*time.Second) {
-		t.Error("the uplink stays idle until a receipt arrives")
 	}
 }

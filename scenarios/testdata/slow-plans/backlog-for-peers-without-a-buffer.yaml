@@ -1,5 +1,5 @@
-# A leaf stores a backlog over 128 kbit/s, at peers that may hold only one operation that lacks its ancestors. Half of what it sends are
-# repeats, and it turns away their pulls meanwhile (delivery/timely-delivery).
+# A leaf stores a backlog over 128 kbit/s, at peers that may hold only one operation that lacks its ancestors. If it sends far ahead of
+# its receipts, they drop those writes, and it must send them again (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 4047501993227031
 nodes: 6

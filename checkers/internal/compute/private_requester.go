@@ -175,7 +175,8 @@ func (t *task) lease() time.Duration {
 func (a *attempt) awaited(now time.Duration) bool {
 	t := a.task
 	wanted := t.state == taskOpen && a.at >= t.began || a.role == step.TaskProbed
-	return wanted && !a.isReplaceable(now) && !a.cancelled && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
+	isGivenUp := a.replaced || a.isReplaceable(now) || a.cancelled
+	return wanted && !isGivenUp && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
 }
 
 // noteFailedJob records that the requester has learned in time that an attempt's job has failed.

@@ -6,6 +6,6 @@ groups:
   - {name: team, count: 13, role: owner}
   - {name: phone, count: 1, role: member, up: 64 kbit/s, down: 64 kbit/s}
 work:
-  - {kind: broadcasts, groups: [phone], begin: 16s, every: 100ms, operations: 120, bytes: 1700}
-  - {kind: broadcasts, groups: [team], begin: 16s, every: 100ms, operations: 120, bytes: 1700}
+  - {kind: broadcasts, groups: [phone], begin: 16s, every: 100ms, operations: 120, bytes: 2300}
+  - {kind: broadcasts, groups: [team], begin: 16s, every: 100ms, operations: 120, bytes: 2300}
 faults: [{kind: offline, groups: [phone], begin: 16s, end: 29s}]

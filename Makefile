@@ -128,11 +128,15 @@ test-all: ## make test with the slow tests, and every build and mutant (RESUME=1
 # The packages with files that only a build for a browser compiles.
 TAB_PACKAGES = ./node/browser/wasm ./internal/jobs/runner ./internal/jobs/runner/tab ./internal/jobs/sandbox ./internal/jobs/worker
 
+# The node as a module for --against. Naming its files checks them without a build for WASI, which takes a minute.
+GUEST_FILES = $(wildcard internal/wasmnode/guest/*.go)
+
 check-format:
 	@unformatted=$$(git ls-files -z '*.go' | xargs -0 gofmt -l); [ -z "$$unformatted" ] || { echo "gofmt: $$unformatted"; exit 1; }
 
 check: check-format ## the linters: gofmt, vet, staticcheck, tsc and ESLint
 	go vet ./...
+	go vet $(GUEST_FILES)
 	go tool staticcheck ./...
 	GOOS=js GOARCH=wasm go vet -tags tab,lean $(TAB_PACKAGES)
 	staticcheck=$$(go tool -n staticcheck) && GOOS=js GOARCH=wasm $$staticcheck -tags tab,lean -tests=false $(TAB_PACKAGES)

@@ -36,18 +36,18 @@ func leaveChecksToHost(kernels map[string]step.KernelInfo) {
 	for job, info := range kernels {
 		info.Check = new(step.InputCheck(func(input []byte) error {
 			message := make([]byte, maxMessage)
-			return errorOf(message[:checkInput(job, address(input), uint32(len(input)), address(message), maxMessage)])
+			return errorOf(message[:checkInput(job, pointerTo(input), uint32(len(input)), pointerTo(message), maxMessage)])
 		}))
 		info.CheckLarge = new(step.LargeCheck(func(input, operand []byte, isNew bool) error {
 			message := make([]byte, maxMessage)
-			n := checkLargeInput(job, address(input), uint32(len(input)), address(operand), uint32(len(operand)), isNew, address(message), maxMessage)
+			n := checkLargeInput(job, pointerTo(input), uint32(len(input)), pointerTo(operand), uint32(len(operand)), isNew, pointerTo(message), maxMessage)
 			return errorOf(message[:n])
 		}))
 		kernels[job] = info
 	}
 }
 
-func address(b []byte) unsafe.Pointer { return unsafe.Pointer(unsafe.SliceData(b)) }
+func pointerTo(b []byte) unsafe.Pointer { return unsafe.Pointer(unsafe.SliceData(b)) }
 
 // errorOf returns the host's message as an error, or nil if it is empty.
 func errorOf(message []byte) error {

@@ -41,7 +41,7 @@ assert: [{metric: time to durable p100, below: 1s}]`), Options{Checker: "asserti
 func TestCausesOnSlowLinks(t *testing.T) {
 	slow.Skip(t)
 	for _, c := range []struct{ plan, property, want string }{
-		{"many-spaces", "delivery/eventual-delivery", `cause .* by the full \w+ of host 2 \(64 kbit/s, \d+ % consent checks.*; \d+ of the host's connections .* fails`},
+		{"many-spaces", "delivery/timely-delivery", `cause .* by the full \w+ of host 2 \(64 kbit/s, \d+ % consent checks.*; \d+ of the host's connections .* fails`},
 		{"flooded-holder", "assertions", `cause .* by the full downlink of host \d .* from Byzantine host 1\).* fails .* wait .* host \d .*jammed since`},
 	} {
 		t.Run(c.plan, func(t *testing.T) {

@@ -1,5 +1,5 @@
-# A host in 20 spaces connects to 7 peers at 64 kbit/s. The first frames of all spaces queue for longer than a connection's keep-alive
-# checks may wait, so each new connection ends again (convergence/equal-final-sets).
+# A host in 32 spaces connects to 7 peers at 64 kbit/s. The first frames of all spaces queue for longer than a connection's keep-alive
+# checks may wait, so for minutes each new connection ends again (delivery/timely-delivery).
 lgos-sim-plan: 1
 seed: 1
 nodes: 8
@@ -41,6 +41,18 @@ scenario:
     - s18
     - s19
     - s20
+    - s21
+    - s22
+    - s23
+    - s24
+    - s25
+    - s26
+    - s27
+    - s28
+    - s29
+    - s30
+    - s31
+    - s32
   groups:
     - name: ann
       count: 1

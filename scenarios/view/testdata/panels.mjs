@@ -150,7 +150,7 @@ try {
   await withPage(stranded, async page => {
     await opened(page);
     const operation = page.locator('#story .failure a.operation').first();
-    assert.match(await page.locator('.story li:has([aria-current]), .story li[aria-current]').first().innerText(), /evicts ancestor/);
+    assert.match(await page.locator('.story li:has([aria-current]), .story li[aria-current]').first().innerText(), /restarts, and never applies operation .* for its ancestor/);
     await assertAccessible(page, 'stranded');
     await go(page, page.locator('.story li', {hasText: 'goes down'}).first().locator('a.step'));
     assert.match(await page.locator('#hostbody .chips').innerText(), /went down/);

@@ -55,7 +55,9 @@ async function restoredServer(ann, bob) {
   rmSync('live', {recursive: true});
   lgosSim('restore', 'before.backup', '--data', 'live');
   await live.restart();
-  await until('the server has the file again', () => sleep(2000).then(() => backUp('after.backup') > before + report.length));
+  // A backup's size is inexact, since the store reuses pages that held old data. Bob's download checks that the file is whole.
+  const hasAbout = () => sleep(2000).then(() => backUp('after.backup') > before + 0.9 * report.length);
+  await until('the server has the file again', async () => await hasAbout() && await hasAbout());
   await setOffline(ann.page, true);
   await isConnected(bob);
   assert.ok((await download(bob, 'Download report.bin')).equals(report));

@@ -233,15 +233,17 @@ func TestGPUInABrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	rowsOf := map[string]int{}
 	for _, r := range table.Rows {
-		if r.Device != Browser || r.Median <= 0 || !r.Equal && !r.Close || min(r.Phases.Upload, r.Phases.Compute, r.Phases.Readback) <= 0 {
+		rowsOf[r.Device]++
+		if r.Median <= 0 || !r.Equal && !r.Close || min(r.Phases.Upload, r.Phases.Compute, r.Phases.Readback) <= 0 {
 			t.Errorf("%+v", r)
 		}
 	}
 	if a := table.adapter(Browser); a.PeakGFLOPS <= 0 || a.PeakGBPS <= 0 {
 		t.Errorf("%+v", a)
 	}
-	if len(table.Rows) != len(gpu.All()) {
-		t.Errorf("want a row for each kernel:\n%s", table)
+	if len(rowsOf) != 2 || rowsOf[Browser] != len(gpu.All()) || rowsOf[Browser+kept] != 3 {
+		t.Errorf("want a row for each kernel, and another for each of the three that can keep an operand:\n%s", table)
 	}
 }

@@ -132,7 +132,7 @@ func (t GossipTable) limitsText() string {
 			b.WriteString(results.Row("  holds     ", l.confirmationText(t.Objective)))
 		}
 		if l.Sustained > 0 && l.Coarse {
-			b.WriteString("  varies    widely with the seed, so only round rates count; --repeat narrows the margin\n")
+			b.WriteString("  varies    widely with the seed, so only round rates well below a missed one count\n")
 		}
 		missed := fmt.Sprintf("%g a second: %s", l.Missed, l.Why)
 		if l.Missed == 0 {

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -18,6 +19,10 @@ const (
 
 	// firstStepDown is the ratio of the second rate of the longer runs to their first. Later steps double.
 	firstStepDown = 0.92
+
+	// coarseMargin is the least ratio of a missed rate to a coarse one. Where seeds differ widely, a rate just below a missed one
+	// collapses in a few runs too, and the confirming runs are too few to show that.
+	coarseMargin = 1.25
 )
 
 // bracket has the highest rate that met the objective, and the lowest that missed it. Each is 0 until there is one.
@@ -62,7 +67,7 @@ type rateSearch struct {
 // rate that they have met is given up rather than rounded, so that the result is a rate that has been run.
 func (s *rateSearch) coarsen() {
 	s.isCoarse = true
-	if s.long.met != coarseRate(s.long.met) {
+	if s.long.met != coarseRate(s.long.met) || s.long.met > s.highestCoarse() {
 		s.long.met = 0
 	}
 }
@@ -110,12 +115,18 @@ func (s *rateSearch) nextLong() float64 {
 	return s.long.middle(longPrecision)
 }
 
+// highestCoarse returns the highest coarse rate that keeps its margin to all missed rates.
+func (s *rateSearch) highestCoarse() float64 {
+	bound := s.short.met
+	if missed := cmp.Or(s.long.missed, s.short.missed); missed > 0 {
+		bound = min(bound, missed/coarseMargin)
+	}
+	return coarseRate(bound)
+}
+
 // nextCoarse goes down until a rate is met.
 func (s *rateSearch) nextCoarse() float64 {
-	rate := coarseRate(s.short.met)
-	if s.long.missed > 0 {
-		rate = coarseRate(math.Nextafter(s.long.missed, 0))
-	}
+	rate := s.highestCoarse()
 	if rate <= s.long.met || s.long.missed == lowestRate {
 		return 0
 	}

@@ -134,6 +134,14 @@ func TestSeedsThatDifferGiveARoundRate(t *testing.T) {
 	}
 }
 
+func TestARoundRateKeepsItsDistanceFromAMissedOne(t *testing.T) {
+	s := rateSearch{short: bracket{met: 3.5, missed: 3.6}, long: bracket{met: 3, missed: 3.2}}
+	s.coarsen()
+	if got := s.next(); s.long.met != 0 || got != (attempt{rate: 2, long: true}) {
+		t.Errorf("want longer runs at 2 a second, and 3 given up; got %+v, and %v counts as met", got, s.long.met)
+	}
+}
+
 // Each of the 3 measured broadcasts costs a reader one signature and some hashes. A reader's disk is busy too, but delays nothing.
 func TestUsageOfCPUAndDisk(t *testing.T) {
 	s := chain(t, "", "", "")

@@ -9,6 +9,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/internal/run/needs"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/script"
 	"github.com/lifegraph-os/lgos-sim/scenarios/internal/spec"
+	"github.com/lifegraph-os/lgos-sim/sim/fault"
 )
 
 const maxFocusedHosts = 6
@@ -30,6 +31,9 @@ func (x *focusedDraft) fitHosts(s *spec.Scenario) bool {
 		return false
 	}
 	hosts := needs.Pick(x, "hosts", x.hostCounts...)
+	if slices.ContainsFunc(s.Faults, needsBridge) {
+		hosts = max(hosts, 3)
+	}
 	x.addPeople(s, max(x.People-1, hosts-hostsOf(s)))
 	s.Nodes = hostsOf(s)
 	x.sometimesLinkDevice(s)
@@ -37,6 +41,12 @@ func (x *focusedDraft) fitHosts(s *spec.Scenario) bool {
 		s.Node.Receipts = 1
 	}
 	return true
+}
+
+// needsBridge reports whether a fault chooses two groups of hosts, and a third host that reaches both.
+func needsBridge(f spec.Fault) bool {
+	partial, ok := f.Spec.(*fault.PartialSpec)
+	return ok && len(partial.To) == 0
 }
 
 func hostsOf(s *spec.Scenario) (hosts int) {

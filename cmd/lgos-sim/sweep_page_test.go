@@ -47,8 +47,10 @@ func TestSweepPage(t *testing.T) {
 	}
 	violation, _ := shortest.Failure(property)
 	pagetest.WantTexts(t, page, ".finding .frequency", fmt.Sprintf("%d of 3 runs", len(folders)))
-	pagetest.WantTexts(t, page, ".finding .message", strings.TrimPrefix(violation.Why, property+": "))
-	wantAll(t, strings.Join(pagetest.Texts(t, page, ".story"), ""), "fails "+violation.Why, "fails the convergence check")
+	message := strings.TrimPrefix(violation.Why, property+": ")
+	pagetest.WantTexts(t, page, ".finding .message", message)
+	lack, _, _ := strings.Cut(message, " of space ") // the story calls the space by its name
+	wantAll(t, strings.Join(pagetest.Texts(t, page, ".story"), ""), "wrong "+lack+" of space project", "fails "+property, "fails the convergence check")
 	commands := pagetest.Texts(t, page, ".commands code")
 	wantAll(t, commands[0], filepath.Join(shortestFolder, results.PlanName))
 	wantAll(t, must(t, strings.Fields(commands[0])[1:]...), "digest and verdicts as recorded")

@@ -175,8 +175,9 @@ func (t *task) lease() time.Duration {
 func (a *attempt) awaited(now time.Duration) bool {
 	t := a.task
 	wanted := t.state == taskOpen && a.at >= t.began || a.role == step.TaskProbed
-	isGivenUp := a.replaced || a.isReplaceable(now) || a.cancelled
-	return wanted && !isGivenUp && a.declined == "" && len(a.results) == 0 && now < a.at+t.lease()
+	mayBeGivenUp := a.replaced || a.isReplaceable(now) || a.cancelled || now >= a.at+t.lease()
+	isAnswered := a.declined != "" || len(a.results) > 0
+	return wanted && !mayBeGivenUp && !isAnswered
 }
 
 // noteFailedJob records that the requester has learned in time that an attempt's job has failed.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
 )
 
 // Fate is what users asked to happen to a token after it was written, or concurrently.
@@ -74,12 +75,20 @@ func (l *Ledger) erasureOf(t *Token, f *Fate) *Write {
 			mayReach := depth == 0 || ownsOriginal || isOwn(t.Write) || slices.ContainsFunc(f.replacements, isOwn)
 			mayFollow := func(r Removal) bool { return c.MayFollow(r.Write) }
 			wasDeleted := slices.ContainsFunc(f.Undone, isMeanwhile) || slices.ContainsFunc(f.Swept, mayFollow)
-			if c.effect == erases && mayReach && wasDeleted {
+			if c.effect == erases && mayReach && (wasDeleted || l.hasByzantineDeletion(t.Space, p)) {
 				return c.Write
 			}
 		}
 	}
 	return nil
+}
+
+// hasByzantineDeletion reports whether a Byzantine host has signed the deletion of a place. No request tells of that.
+func (l *Ledger) hasByzantineDeletion(space decode.Key, p Place) bool {
+	deletes := func(c model.Change) bool { return c.Code == model.DeleteElement && c.Element == p.Element }
+	return slices.ContainsFunc(l.history.SpaceByID[space].Ops, func(o *model.Operation) bool {
+		return !o.Honest && slices.ContainsFunc(o.Changes(), deletes)
+	})
 }
 
 // removalsOf returns the removals of a place that stand, and those that a saved restoration has undone. A restoration undoes

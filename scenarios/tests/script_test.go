@@ -45,7 +45,7 @@ func runStory(t *testing.T, text string, set scenarios.Settings) *scenarios.Outc
 	if err != nil {
 		t.Fatal(err)
 	}
-	set.Seed = 1
+	set.Seed = max(s.Seed, 1)
 	o, err := scenarios.Run(s, set)
 	if err != nil {
 		t.Fatal(err)

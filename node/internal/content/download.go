@@ -26,7 +26,8 @@ type download struct {
 	item    *item
 	fetches []*Fetch
 	keeping bool
-	running bool // otherwise it waits for startPulls
+	running bool      // otherwise it waits for startPulls
+	offerer step.Addr // for whose limit startPulls has counted it; 0 if a fetch has started it
 
 	operations int    // the length of the log for which the fetches were last reviewed,
 	user       op.Key // and the user

@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"slices"
 	"time"
@@ -384,20 +385,25 @@ func (s *Store) promise(it *item, c claim, author op.Key, returned bool) bool {
 	return true
 }
 
-// startPulls runs the downloads that wait, within the limits.
+// startPulls runs the downloads that wait, within the limits. Each counts for the first of its offerers that had room. Otherwise content
+// that other keepers have would wait behind what only its author has, on a slow uplink.
 func (s *Store) startPulls() {
 	running, byPeer := 0, map[step.Addr]int{}
+	hasRoom := func(peer step.Addr) bool { return byPeer[peer] < maxPullsPerPeer }
 	for _, started := range [...]bool{true, false} {
 		for _, d := range slices.Clone(s.downloads) {
 			if !d.keeping || d.running != started || len(d.item.offerers) == 0 {
 				continue
 			}
-			peer := d.item.offerers[0]
-			if !started && (running >= maxPulls || byPeer[peer] >= maxPullsPerPeer) {
-				continue
+			if !started {
+				i := slices.IndexFunc(d.item.offerers, hasRoom)
+				if running >= maxPulls || i < 0 {
+					continue
+				}
+				d.offerer = d.item.offerers[i]
 			}
 			running++
-			byPeer[peer]++
+			byPeer[cmp.Or(d.offerer, d.item.offerers[0])]++
 			if !started {
 				d.start(s.Host.Now())
 				s.advance(d)

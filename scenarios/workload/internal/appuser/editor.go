@@ -58,6 +58,7 @@ func editorCreate(s *Session) {
 }
 
 func (u *editorUser) work(s *Session, v View) {
+	countProposals(s, v)
 	document := v.Bytes("document")
 	if block, ok := Pick(s, editorTextBlocks(v)); ok && s.Agents && !u.assisted {
 		u.assisted = true
@@ -163,9 +164,9 @@ func nextSibling(v View, block View) (View, bool) {
 	return siblings[i+1], true
 }
 
-// editorOpen returns the oldest open proposal of a list or, rarely, any of them.
-func editorOpen(s *Session, proposals []View) (View, bool) {
-	for _, p := range proposals {
+// countProposals counts the suggestions and branches that a document's view shows as taken into it.
+func countProposals(s *Session, v View) {
+	for _, p := range slices.Concat(v.Maps("suggestions"), v.Maps("branches")) {
 		switch p.Text("status") {
 		case "merged":
 			s.Count(editorMerged)
@@ -173,6 +174,10 @@ func editorOpen(s *Session, proposals []View) (View, bool) {
 			s.Count(editorAccepted)
 		}
 	}
+}
+
+// editorOpen returns the oldest open proposal of a list or, rarely, any of them.
+func editorOpen(s *Session, proposals []View) (View, bool) {
 	if i := slices.IndexFunc(proposals, func(p View) bool { return p.Text("status") == "open" }); i >= 0 {
 		return proposals[i], true
 	}

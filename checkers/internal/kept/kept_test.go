@@ -10,6 +10,7 @@ import (
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/checktest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/decode"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/model"
+	"github.com/lifegraph-os/lgos-sim/checkers/internal/optest"
 	"github.com/lifegraph-os/lgos-sim/checkers/internal/truth"
 	"github.com/lifegraph-os/lgos-sim/node/step"
 	"github.com/lifegraph-os/lgos-sim/sim"
@@ -103,6 +104,18 @@ func (s *stage) renameAndErase(eraser sim.HostID) {
 	s.write(admin, "delete_course", fields{"course": course})
 	s.write(eraser, "erase_text", fields{"element": course})
 	s.final(admin, "restore_element", fields{"element": course})
+}
+
+// eraseAfterByzantineDeletion has Mia send a final message to the channel that an operation creates. The Byzantine member signs
+// the channel's deletion, and Mia erases her texts in it.
+func (s *stage) eraseAfterByzantineDeletion(creation *optest.Op) {
+	channel := append(creation.ID[:], 0)
+	s.final(mia, "send_message", fields{"channel": channel, "text": "hello"})
+	deletion := s.ByzantineOp("graph.edit", nil, []any{model.DeleteElement, channel})
+	history := s.Checkers[0].(*Checker).history
+	history.Resolve(history.Learn(creation.Bytes))
+	history.Resolve(history.Learn(deletion.Bytes))
+	s.write(mia, "erase_text", fields{"element": channel})
 }
 
 // deletedProfile has Mia create a profile and delete it.
@@ -293,6 +306,12 @@ func TestOutcomes(t *testing.T) {
 			s.write(mia, "erase_text", fields{"element": channel})
 			s.write(tom, "graph_delete", fields{"element": channel})
 		}},
+		{"its author has erased it in a channel that a Byzantine member created and deleted", skipRemoved, func(s *stage) {
+			creation := s.ByzantineOp("create_channel", nil, []any{model.CreateNode, "Channel"})
+			s.Everyone(creation)
+			s.eraseAfterByzantineDeletion(creation)
+		}},
+		{"the Byzantine member may not delete that channel", fail, func(s *stage) { s.eraseAfterByzantineDeletion(s.Channel(tom)) }},
 		{"its channel has no placeholder", fail, func(s *stage) {
 			channel, _ := s.message()
 			s.invalidate(channel)

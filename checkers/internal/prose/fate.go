@@ -83,11 +83,13 @@ func (l *Ledger) erasureOf(t *Token, f *Fate) *Write {
 	return nil
 }
 
-// hasByzantineDeletion reports whether a Byzantine host has signed the deletion of a place. No request tells of that.
+// hasByzantineDeletion reports whether a Byzantine host's deletion of a place may have taken effect. No request tells of that.
 func (l *Ledger) hasByzantineDeletion(space decode.Key, p Place) bool {
 	deletes := func(c model.Change) bool { return c.Code == model.DeleteElement && c.Element == p.Element }
-	return slices.ContainsFunc(l.history.SpaceByID[space].Ops, func(o *model.Operation) bool {
-		return !o.Honest && slices.ContainsFunc(o.Changes(), deletes)
+	s := l.history.SpaceByID[space]
+	return slices.ContainsFunc(s.Ops, func(o *model.Operation) bool {
+		isByzantineDeletion := !o.Honest && slices.ContainsFunc(o.Changes(), deletes)
+		return isByzantineDeletion && !s.AlwaysForbidden(o)
 	})
 }
 

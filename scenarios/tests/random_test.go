@@ -69,7 +69,6 @@ const maxPlanEvents = 2_500_000
 // costliestPlans take most of the time of plansDir, so -short only reads them. Unlike the plans in testdata/slow-plans,
 // ci replays them.
 var costliestPlans = []string{
-	"batch-with-one-missing-receipt.yaml",
 	"beacon-crashes-at-first-boot.yaml",
 	"carets-count-as-a-subscription.yaml",
 	"coeditors-with-an-empty-row.yaml",
@@ -80,12 +79,10 @@ var costliestPlans = []string{
 	"ingested-and-erased.yaml",
 	"key-share-that-no-disk-took.yaml",
 	"leaf-floods-an-old-neighbour.yaml",
-	"lost-deletion.yaml",
 	"notice-outlives-damaged-log.yaml",
 	"old-version-edited-after-a-users-removal.yaml",
 	"overtaken-force-restores-placement.yaml",
 	"prevote-behind-a-lock.yaml",
-	"receipt-through-a-relay.yaml",
 	"receipt-without-ancestors.yaml",
 	"relay-behind-a-cut.yaml",
 	"repeated-search.yaml",
@@ -93,7 +90,6 @@ var costliestPlans = []string{
 	"saved-without-a-note.yaml",
 	"seventy-who-wrote-alone.yaml",
 	"subscription-from-an-excerpt.yaml",
-	"task-after-paged-boot.yaml",
 	"task-under-planted-key.yaml",
 	"text-watchers-beside-views.yaml",
 }

@@ -83,6 +83,8 @@ async function hubCount(ann, bob) {
 
 async function oneItemForAReply(ann, bob) {
   const channel = await make(bob, 'create_channel', {name: 'roasting'});
+  await visit(ann, `chat/${channel}`);
+  await ann.heading('roasting'); // her node denies a message to a channel that it does not have yet
   const message = await make(ann, 'send_message', {text: 'Light or dark?'}, {channel});
   await hasUnread(bob, {chat: 1, hub: 1, title: 1});
   await visit(bob, `chat/${channel}`);
